@@ -11,7 +11,7 @@ export class KeyChanges {
   /** Hears of every key that changes; null when any may have. */
   readonly all = new Listeners<[key: Uint8Array | null]>();
   readonly #followed = new Map<string, Set<LiveValue<KeyChange>>>();
-  #unknowns = 0;
+  #serial = 0;
 
   /** The latest change of `key` from now on; null until it changes. */
   follow(key: Uint8Array): Live<KeyChange> & Disposable {
@@ -35,7 +35,16 @@ export class KeyChanges {
 
   /** Events were missed up to that revision, so any key may have changed. */
   tellUnknown(revision: bigint): void {
-    const change = { kind: 'unknown', revision: String(revision), serial: ++this.#unknowns } as const;
+    this.#tellAll('unknown', revision);
+  }
+
+  /** The watch has resumed after that revision. */
+  tellResumed(revision: bigint): void {
+    this.#tellAll('resumed', revision);
+  }
+
+  #tellAll(kind: 'unknown' | 'resumed', revision: bigint): void {
+    const change = { kind, revision: String(revision), serial: ++this.#serial };
     for (const those of this.#followed.values()) for (const one of those) one.value = change;
   }
 }

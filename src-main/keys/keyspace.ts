@@ -25,6 +25,9 @@ const WAITS_MS = [500, 1000, 2000, 5000] as const;
 /** A restore overtakes one listing, or two. More in a row are reported. */
 const MOST_OVERTAKEN = 2;
 
+/** A larger list is not compared with the cluster's when its watch resumes. */
+const MOST_COMPARED = { keys: 1000, bytes: 64 * 1024 };
+
 /** Ranges that a user may read, at most; each takes a watch. */
 const MAX_RANGES = 100;
 
@@ -174,6 +177,7 @@ export class Keyspace implements Disposable {
     this.#tell({ phase: { kind: 'live' }, revision: String(listed) });
     this.#changes.all.tell(null);
     let latest = listed;
+    let wasLost = false;
     const following = new Following(this.#source, ranges, listed + 1n, {
       event: (event) => {
         if (event.kind === 'put') this.keys.insert(event.key);
@@ -187,6 +191,8 @@ export class Keyspace implements Disposable {
       },
       served: (isServed, failure, behind) => {
         if (isServed) followed();
+        if (isServed && wasLost) this.#resumed(ranges, latest, signal);
+        wasLost = !isServed && (wasLost || failure !== null);
         this.#tell({ phase: isServed ? servedPhase(behind) : { kind: 'resuming', failure } });
       },
     });
@@ -195,6 +201,24 @@ export class Keyspace implements Disposable {
     } finally {
       await following.dispose();
     }
+  }
+
+  /**
+   * A cluster that was wiped and filled again can have the same IDs and landmarks, so a small list is compared as a whole. Not one of
+   * several ranges, whose watches may be at different revisions.
+   */
+  #resumed([range, ...more]: readonly KeyRange[], revision: bigint, signal: AbortSignal): void {
+    this.#changes.tellResumed(revision);
+    const { index } = this.keys;
+    if (!range || more.length > 0 || index.size > MOST_COMPARED.keys) return;
+    const views = Array.from({ length: index.size }, (_, at) => index.view(at));
+    if (views.reduce((sum, { length }) => sum + length, 0) > MOST_COMPARED.bytes) return;
+    void this.#source.checkKeys(
+      range,
+      revision,
+      views.map((key) => Uint8Array.from(key)),
+      signal,
+    );
   }
 
   /**

@@ -71,7 +71,7 @@ export async function removeInBatches(
     const asked = client.lineage.ask();
     const { kvs, header } = await range(client, { key, keysOnly: true }, { signal, ...ofCluster });
     if (header && kvs.some(({ modRevision }) => modRevision < reached))
-      client.lineage.lacks(asked, { kind: 'delete', key, modRevision: reached }, header);
+      client.lineage.lacks(asked, { modRevision: reached }, header);
   }
 
   /** Deletes one span; false when a newer key is in it, and nothing was deleted. */

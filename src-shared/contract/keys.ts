@@ -278,6 +278,8 @@ export const keyChange = v.nullable(
     v.object({ kind: v.literal('deleted'), revision: decimal }),
     /** Events were missed: read the key again. `serial` tells two of these apart that have the same revision. */
     v.object({ kind: v.literal('unknown'), revision: decimal, serial: v.number() }),
+    /** The watch has resumed. A cluster that was wiped meanwhile may have another value at the same revision. */
+    v.object({ kind: v.literal('resumed'), revision: decimal, serial: v.number() }),
   ]),
 );
 export type KeyChange = v.InferOutput<typeof keyChange>;

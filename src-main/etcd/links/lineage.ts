@@ -237,7 +237,11 @@ export class Lineage {
   }
 
   /** The answer with this header shows that the cluster lacks a landmark. */
-  lacks({ history }: Asked, { modRevision }: Landmark, { clusterId, revision }: ResponseHeader): void {
+  lacks(
+    { history }: Asked,
+    { modRevision }: Pick<Landmark, 'modRevision'>,
+    { clusterId, revision }: ResponseHeader,
+  ): void {
     if (history !== this.#history || this.isOther(clusterId)) return;
     this.#former = null;
     this.#goBack(clusterId, revision, modRevision);

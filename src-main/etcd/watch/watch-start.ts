@@ -1,4 +1,5 @@
 import { bytesEqual } from '@shared/bytes';
+import type { KeyRange } from '@shared/contract/keys';
 import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
@@ -54,6 +55,8 @@ export async function startIsCertain(
 const LANDMARK_MS = 2000;
 /** More than the key and the value of any landmark, with the rest of an answer. */
 const LANDMARK_BYTES = 16_384;
+/** Far more than the keys that `checkKeys` is asked to compare. */
+const KEYS_BYTES = 2 ** 20;
 
 /** Options for reading one key and at most a short value from a member's own store. */
 export function smallRead(client: EtcdClient, signal: AbortSignal): ChannelCallOptions {
@@ -62,8 +65,8 @@ export function smallRead(client: EtcdClient, signal: AbortSignal): ChannelCallO
 
 /**
  * Tells the client's lineage when the member lacks a landmark. That reveals a restored cluster that has already passed
- * the old revision. Costs a read of one key for each, which needs no leader. A read that etcd refuses proves nothing, as after a
- * compaction. Returns the failure of a read that got no answer, and null when all did.
+ * the old revision. Costs a read of one key for each, which needs no leader. A compacted one costs a second read; any other
+ * refusal proves nothing. Returns the failure of a read that got no answer, and null when all did.
  */
 export async function checkLandmarks(
   client: EtcdClient,
@@ -77,13 +80,19 @@ export async function checkLandmarks(
   const failures: Failure[] = [];
   const checks = landmarks.map(async (landmark) => {
     const { kind, key, value, modRevision: revision } = landmark;
-    const read = (keysOnly: boolean) =>
-      link.channel.unary(kvCalls.range, { key, revision, keysOnly, ...fromOwnStore() }, options);
+    const read = (keysOnly: boolean, at = revision) =>
+      link.channel.unary(kvCalls.range, { key, revision: at, keysOnly, ...fromOwnStore() }, options);
     const answer = await read(!value)
       .catch((error: unknown) => {
         // No landmark has such a long value. A read of the key alone gets the header that `lacks` needs.
         if (value && isOverLimit(error)) return read(true);
         throw error;
+      })
+      .catch(async (error: unknown) => {
+        if (!isFailure(error) || error.code !== 'REVISION_COMPACTED') throw error;
+        // A restore can mark all old revisions as compacted. A key that is older than its change still shows it.
+        const now = await read(true, 0n);
+        return now.kvs.some(({ modRevision }) => modRevision < revision) ? now : undefined;
       })
       .catch((error: unknown) => void failures.push(asFailure(error)));
     const found = answer?.kvs[0]?.modRevision ?? 0n;
@@ -95,6 +104,27 @@ export async function checkLandmarks(
   });
   await Promise.all(checks);
   return failures.find(gotNoAnswer) ?? null;
+}
+
+/**
+ * Tells the client's lineage when a range had other keys at a revision than `keys`, which are in order. Costs one linearizable read of
+ * that many keys. Never fails: a read without an answer proves nothing.
+ */
+export async function checkKeys(
+  client: EtcdClient,
+  at: KeyRange & { readonly revision: bigint },
+  keys: readonly Uint8Array[],
+  signal: AbortSignal,
+): Promise<void> {
+  const asked = client.lineage.ask();
+  const request = { ...at, keysOnly: true, limit: BigInt(keys.length + 1) };
+  const answer = await range(client, request, { signal, mostBytes: KEYS_BYTES }).catch(() => null);
+  // A server that ignores the revision proves nothing either.
+  if (!answer?.header || answer.kvs.some(({ modRevision }) => modRevision > at.revision)) return;
+  const { kvs, header } = answer;
+  const isSame = (key: Uint8Array, place: number) => bytesEqual(key, kvs[place]?.key ?? new Uint8Array());
+  if (kvs.length !== keys.length || !keys.every(isSame))
+    client.lineage.lacks(asked, { modRevision: at.revision }, header);
 }
 
 /** Whether all endpoints of a client, or all but one, are known to fail. */

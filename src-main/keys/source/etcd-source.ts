@@ -6,7 +6,7 @@ import type { WentBack } from '../../etcd/links/lineage';
 import type { Event } from '../../etcd/gen/mvcc_pb';
 import { Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
-import { checkHistory } from '../../etcd/watch/watch-start';
+import { checkHistory, checkKeys } from '../../etcd/watch/watch-start';
 import { GrantsWatch } from './grants-watch';
 import { WatchSession } from '../../etcd/watch/watch';
 import { fewKeys, keyPages } from '../../etcd/calls/key-pages';
@@ -23,6 +23,7 @@ export function etcdSource(client: EtcdClient, log: Log): KeySource {
     onOtherHistory: (listener) => client.lineage.onWentBack((told) => listener(otherHistory(told))),
     clusterId: () => (client.lineage.clusterId === 0n ? undefined : hexId(client.lineage.clusterId)),
     checkHistory: (signal) => checkHistory(client, signal),
+    checkKeys: (range, revision, keys, signal) => checkKeys(client, { ...range, revision }, keys, signal),
     onRegranted: (listener) => grants.follow(listener),
     certificateUser: () => client.certificateUser,
     granted: (user) => grants.ask(user),

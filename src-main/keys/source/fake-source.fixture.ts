@@ -128,6 +128,10 @@ export class FakeSource implements KeySource {
     return Promise.resolve();
   }
 
+  checkKeys(): Promise<void> {
+    return Promise.resolve();
+  }
+
   onRegranted() {
     return toDisposable(() => undefined);
   }

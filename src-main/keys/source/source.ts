@@ -55,6 +55,13 @@ export interface KeySource {
   clusterId(): string | undefined;
   /** Tells `onOtherHistory` when the cluster lacks a change that was seen. Fails as a read does. */
   checkHistory(signal: AbortSignal): Promise<void>;
+  /** Tells `onOtherHistory` when the range had other keys than these at that revision. One read; never fails. */
+  checkKeys(
+    range: KeyRange,
+    revision: bigint,
+    keys: readonly Uint8Array[],
+    signal: AbortSignal,
+  ): Promise<void>;
   /** Calls `listener` a few seconds after the user's roles let them read other keys than before. */
   onRegranted(listener: () => void): Disposable;
   /** The user that the certificate names when none is set; null when it names none. */

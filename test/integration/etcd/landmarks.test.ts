@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { deleteRange, put } from '../../../src-main/etcd/calls/kv';
+import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
 import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { sessionSource } from '../../../src-main/watch/session-feed';
 import { startSince } from '../../../src-main/watch/since';
@@ -48,6 +48,42 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     await until('the keys are live again', () => keyspace.status.value.phase.kind === 'live');
     expect(textsOf(keyspace)).toEqual(['a', 'new1', 'new2', 'z']);
     expect(markers()[2]).toEqual(marker);
+  });
+
+  it('by the names of a few keys, when the newest change is the same in both', async () => {
+    const { restored, proxy, client } = await histories();
+    for (const key of ['lost', 'new2']) await put(client, { key: bytes(key), value: bytes('') });
+    const keyspace = keysOf(client);
+    await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
+    const { markers } = await logOf(client, 6n);
+    const open = kept(keyspace.changesOf(bytes('a')));
+
+    proxy.cut();
+    proxy.heal();
+    await until('the open key hears of it', () => open.value?.kind === 'resumed');
+    await put(client, lost);
+    await until('the tree has the put', () => keyspace.status.value.revision === '6');
+    expect(client.lineage.epoch).toBe(0);
+
+    await put(clientOf([restored.clientUrl]), { key: bytes('z'), value: bytes('') });
+    await put(clientOf([restored.clientUrl]), { key: bytes('last'), value: bytes('') });
+    await put(client, { key: bytes('last'), value: bytes('') });
+    await until('the tree has the last put', () => keyspace.status.value.revision === '7');
+    proxy.redirect(restored.clientPort);
+    await until('the tree has the new keys', () => textsOf(keyspace).includes('new1'));
+    expect(textsOf(keyspace)).toEqual(['a', 'last', 'new1', 'new2', 'z']);
+    expect(markers().map(({ kind }) => kind)).toContain('other-history');
+  });
+
+  it('by a key that is older than its change, when the restored cluster is compacted', async () => {
+    const { restored, proxy, client } = await histories();
+    const { markers, keys } = await logOf(client, 4n);
+    await put(client, { key: bytes('a'), value: bytes('undone') });
+    await until('the log has the put', () => keys().includes('a'));
+    await compact(clientOf([restored.clientUrl]), { revision: 5n });
+    proxy.redirect(restored.clientPort);
+    await until('the watch goes on', () => markers().length > 1);
+    expect(markers()[1]).toEqual(marker);
   });
 
   it('by a key whose value is far longer in the restored cluster', async () => {

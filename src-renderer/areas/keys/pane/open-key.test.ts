@@ -329,3 +329,31 @@ it('a read that a save has overtaken does not bring back the old value', async (
   await flushPromises();
   expect([open.view.shown.value.text, compared().at(-1)]).toEqual(['new', '3']);
 });
+
+it('stops saying that a save may have failed once its value has arrived', async () => {
+  const open = await opened();
+  calls.put.mockRejectedValue({
+    code: 'OUTCOME_UNKNOWN',
+    data: { endpoint: 'a', action: 'Txn', because: [] },
+  });
+  open.type('new');
+  await open.save();
+  await flushPromises();
+  expect(open.saveError.value).not.toBeNull();
+  calls.get.mockResolvedValue({ current: { ...now, value: bytes('new'), modRevision: '3' }, revision: '3' });
+  await hears({ kind: 'put', revision: '3' });
+  expect([open.draft.value, open.saveError.value]).toEqual([null, null]);
+});
+
+it('reads a small value again when the watch has resumed, but not a large one', async () => {
+  const open = await opened();
+  const large = { ...now, value: bytes('x'.repeat(20_000)) };
+  calls.get.mockResolvedValue({ current: large, revision: '2' });
+  await hears({ kind: 'resumed', revision: '2', serial: 1 });
+  expect(open.state.value).toEqual({ kind: 'there', now: large });
+  calls.get.mockClear();
+  calls.isAt.mockClear();
+  await hears({ kind: 'resumed', revision: '2', serial: 2 });
+  await vi.waitFor(() => expect(calls.isAt).toHaveBeenCalled());
+  expect(calls.get).not.toHaveBeenCalled();
+});

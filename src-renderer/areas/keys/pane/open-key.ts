@@ -100,6 +100,8 @@ type Saved = Extract<PutResult, { kind: 'saved' }>;
 const NOTHING = new Uint8Array(0);
 /** A larger value that keeps changing could keep the window busy all the time. Bytes. */
 const QUICK_TO_DRAW = 2000;
+/** A larger value is not read again just because the watch has resumed: it would fill a narrow link. Bytes. */
+const QUICK_TO_READ = 16_384;
 
 const encodings = new WeakMap<Draft, Uint8Array>();
 /** The bytes to store for an edit, as far as they are known. */
@@ -129,6 +131,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       const mine = draft.value && storedOf(draft.value);
       if (mine && bytesEqual(mine, now.value) && !keys.isSaving(connection, key)) {
         keys.keepDraft(connection, key, null);
+        saveError.value = null;
         showToast({ tone: 'info', title: t('keys.unsaved.same', { key: toText(key) }) });
       }
     } else if (before.kind !== 'absent') {
@@ -213,6 +216,8 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   let duringSave: KeyChange = null;
   watch(changes.state, (change) => {
     if (saving.value) duringSave = change;
+    else if (change?.kind === 'resumed' && (current.value?.value.length ?? 0) > QUICK_TO_READ)
+      void refresh('unsure');
     else if (change && !isKnown(change)) void refresh('changed');
   });
   /** After a save, makes sure that no other change was missed. */
