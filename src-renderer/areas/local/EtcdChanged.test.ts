@@ -75,6 +75,12 @@ describe('a cluster whose etcd was changed', () => {
     expect(changed('2026-11-28T00:59:59.000Z')).toContain('does not run');
   });
 
+  it('does not blame it for a kill from outside, but for a fault of the program', () => {
+    const after = (signal: string) => show([stopped, { ...killed, byUs: false, signal }]).text();
+    expect(after('SIGKILL')).toContain('to finish the change');
+    expect(after('SIGILL')).toContain('does not run');
+  });
+
   it('does not blame it for missing data or a taken port', () => {
     const gone = show([stopped, stopped, { ...exited, isDataGone: true }]);
     expect(gone.text()).toContain('choose “Replace…” on n3 to finish the change');

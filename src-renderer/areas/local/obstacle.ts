@@ -60,10 +60,21 @@ const OF_ANY_VERSION: ReadonlySet<Trouble | undefined> = new Set<Trouble>([
   'disk-failed',
 ]);
 
+/** The signals that a program gets for its own faults. Any other one was sent by somebody. */
+const OF_FAULTS: ReadonlySet<string> = new Set([
+  'SIGABRT',
+  'SIGBUS',
+  'SIGFPE',
+  'SIGILL',
+  'SIGSEGV',
+  'SIGSYS',
+  'SIGTRAP',
+]);
+
 /** Whether a node's end may be the fault of its etcd. */
 export function mayFailByVersion(state: NodeState): boolean {
   if (isDataGone(state)) return false;
   if (state.kind === 'failed') return state.failure.code.startsWith('ETCD_');
-  if (state.kind === 'crashed') return !state.byUs;
+  if (state.kind === 'crashed') return OF_FAULTS.has(state.signal);
   return state.kind === 'exited' && !OF_ANY_VERSION.has(state.reason?.trouble);
 }
