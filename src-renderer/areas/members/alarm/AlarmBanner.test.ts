@@ -266,8 +266,10 @@ test('a long name does not fill the banner', async () => {
   expect(wrapper.text()).not.toMatch(/W{61}/);
 });
 
-test('after the quota was raised, only disarming is offered', async () => {
-  const wrapper = show();
+test('once there is room, only disarming is offered, also after a step in the banner', async () => {
+  const wrapper = show(raised('NOSPACE'));
+  fakeEngine.members.compact.mockResolvedValue({ revision: '9' });
+  await compact(wrapper);
   const roomy = { errors: [raised('NOSPACE')], dbSize: 9 * MB, dbSizeQuota: 100 * MB };
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, roomy) }));
   await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });

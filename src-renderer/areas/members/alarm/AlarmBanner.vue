@@ -92,15 +92,13 @@ const noSpaceText = computed(() => {
   const version = members.value.map((each) => each.version).find(refusesDeletionsWhenFull);
   return version ? t('members.alarm.noSpaceTextOfOld', { version }) : t('members.alarm.noSpaceText');
 });
-/** Whether every database is at most half full before any step, as after the quota was raised. An alarm outlasts its cause. */
+/** Whether every database is at most half full, as after a defragmentation or with a larger quota. An alarm outlasts its cause. */
 const hasRoom = computed(() => {
   const isHalfEmpty = ({ memberId }: { readonly memberId: string }) =>
     members.value.some(
       (each) => each.memberId === memberId && 2 * (each.dbSize ?? Infinity) <= (each.quota ?? 0),
     );
-  return (
-    taken.size === 0 && corrupt.value.length === 0 && Boolean(state?.list) && started.value.every(isHalfEmpty)
-  );
+  return corrupt.value.length === 0 && Boolean(state?.list) && started.value.every(isHalfEmpty);
 });
 const sizeText = (bytes: number | null, quota: number | null) =>
   bytes !== null && isLimit(quota) ? formatUsed(bytes, quota) : bytesText(bytes);
