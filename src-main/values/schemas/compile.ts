@@ -38,19 +38,29 @@ function typesOfFields({ field, nestedType }: DescriptorProto): string[] {
   return [...field, ...ofMaps].map(({ typeName }) => typeName);
 }
 
+/** The length of the longest full name within a scope of that length. */
+function longestIn(messages: readonly DescriptorProto[], scope: number): number {
+  return messages.reduce((most, { name, nestedType }) => {
+    const own = scope + (scope > 0 ? 1 : 0) + name.length;
+    return Math.max(most, longestIn(nestedType, own));
+  }, scope);
+}
+
 function compiled(files: readonly SchemaFile[]): CompiledSchema {
   const size = files.reduce((sum, { content }) => sum + content.length, 0);
   if (size > MAX_SCHEMA.bytes || files.length > MAX_SCHEMA.files) throw refused('too-large');
   const sources = files.filter(({ name }) => name.endsWith('.proto'));
   const sets = files.filter((file) => !sources.includes(file));
   const set = create(FileDescriptorSetSchema, { file: [fromSources(sources), ...fromSets(sets)] });
+  // This comes before the registry, which takes minutes for thousands of very long names: see `hasHugeNames`.
+  if (set.file.some((file) => longestIn(file.messageType, file.package.length) > MAX_SCHEMA.name))
+    throw refused('too-large');
   const messages = [...createFileRegistry(set)].filter((each) => each.kind === 'message');
   // A full name repeats its package, so 200 kB of files can make hundreds of megabytes.
   const names = messages.flatMap(({ typeName, proto }) => [typeName, ...typesOfFields(proto)]);
   if (names.reduce((sum, name) => sum + name.length, 0) > MAX_SCHEMA.bytes) throw refused('too-large');
   const types = messages.flatMap(({ typeName, fields }) => (fields.length > 0 ? typeName : []));
   if (types.length === 0) throw refused('empty');
-  if (types.some(({ length }) => length > MAX_SCHEMA.name)) throw refused('too-large');
   return { set: toBinary(FileDescriptorSetSchema, set), types: types.sort() };
 }
 
