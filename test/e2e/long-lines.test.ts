@@ -88,6 +88,20 @@ it('a long line is not drawn whole when the selection ends in it out of sight, a
   await shows(/^START hello/);
 });
 
+it('the end of a long line after many short ones shows after a jump, and little else is drawn', async () => {
+  // The formatter leaves most of this on one last line.
+  const nested = `${'['.repeat(90)}${']'.repeat(90)},`;
+  await putAll(endpoint, [['nested', `[${nested.repeat(7000)}"END"]`]]);
+  await keys.open();
+  await keys.show('nested');
+  await keys.value.press('Control+End');
+  await expect.poll(async () => (await keys.value.textContent())?.slice(-6)).toBe('"END"]');
+  await expect
+    .poll(() => keys.value.evaluate((content) => content.parentElement?.scrollTop))
+    .toBeGreaterThan(1e6);
+  expect((await keys.value.textContent())?.length).toBeLessThan(50_000);
+});
+
 it('long lines that take no room fill the editor', async () => {
   await putAll(endpoint, [['narrow', `${'👩\u200d'.repeat(3000)}\n`.repeat(57)]]);
   await keys.show('narrow');

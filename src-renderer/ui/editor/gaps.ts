@@ -11,11 +11,13 @@ interface ViewState {
   readonly viewports: readonly Span[];
   readonly visibleTop: number;
   readonly visibleBottom: number;
+  readonly heightOracle: { readonly lineLength: number; readonly lineHeight: number };
   viewportLines: readonly BlockInfo[];
   lineGaps: readonly Span[];
   lineBlockAt(position: number): BlockInfo;
   updateLineGaps(gaps: readonly Span[]): void;
   ensureLineGaps: (current: readonly Span[], view?: EditorView) => readonly Span[];
+  gapSize: (line: BlockInfo, from: number, to: number, ...more: unknown[]) => number;
   computeVisibleRanges: (changes?: unknown) => number;
 }
 
@@ -68,5 +70,17 @@ function asIfShown(state: ViewState, { from }: Span): BlockInfo[] {
   });
 }
 
+/** CodeMirror works out a gap's height from the drawn part of its line. Without one it gets NaN, and then draws megabytes of the line. */
+const withHeights = ViewPlugin.define((view) => {
+  const state = viewStateOf(view);
+  const { gapSize } = state;
+  state.gapSize = (line, from, to, ...more) => {
+    const size = gapSize.call(state, line, from, to, ...more);
+    const { lineLength, lineHeight } = state.heightOracle;
+    return Number.isFinite(size) && size > 0 ? size : ((to - from) / lineLength) * lineHeight;
+  };
+  return {};
+});
+
 /** Keeps the gaps in long lines where they belong. */
-export const gaps = [afterJumps, atSelection];
+export const gaps = [afterJumps, withHeights, atSelection];
