@@ -44,6 +44,19 @@ it('a lease is renewed every third of its time', async () => {
   expect((source.leases.get(1n)?.end ?? 0) - clock()).toBeGreaterThan(3900);
 });
 
+it('hurries at once, but less and less often when the lease is called gone all the time', async () => {
+  await pass(100);
+  keepAlive.hurry();
+  await pass(300);
+  expect(renewals).toBe(1);
+  for (let told = 0; told < 200; told++) {
+    await pass(100);
+    keepAlive.hurry();
+  }
+  // Ten are due in this time anyway.
+  expect(renewals).toBeLessThanOrEqual(15);
+});
+
 it('while nobody answers it is tried again, and taken up again in time', async () => {
   await pass(2100);
   source.failure = new Failure('NO_LEADER', { endpoint: 'x' });
