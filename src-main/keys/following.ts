@@ -7,8 +7,8 @@ import type { KeyEvent, KeyListener, KeySource, Missed } from './source/source';
 
 export interface FollowerOptions {
   readonly event: (event: KeyEvent) => void;
-  /** Ends a batch of events; the last of them is at `revision`. */
-  readonly batch: (revision: bigint) => void;
+  /** Ends a batch of events; the last of them is at `revision`. `isWhole`: no range is in the middle of a revision. */
+  readonly batch: (revision: bigint, isWhole: boolean) => void;
   /** Whether all ranges are served now, and if not, why. `behind`: see `KeyListener.following`. */
   readonly served: (isServed: boolean, failure: FailureValue | null, behind: bigint | null) => void;
 }
@@ -20,6 +20,7 @@ export class Following implements Disposable {
   readonly #options: FollowerOptions;
   readonly #store = new DisposableStore();
   readonly #lost = new Set<KeyRange>();
+  readonly #midRevision = new Set<KeyRange>();
   readonly #behind = new Map<KeyRange, bigint>();
   #fail: (error: unknown) => void = () => undefined;
   #hasFailed = false;
@@ -58,7 +59,7 @@ export class Following implements Disposable {
         this.#behind.delete(range);
         this.#options.served(false, failure, null);
       },
-      events: (events) => {
+      events: (events, isWhole) => {
         if (this.#hasFailed) return;
         try {
           for (const event of events) this.#options.event(event);
@@ -67,8 +68,10 @@ export class Following implements Disposable {
           this.#fail(error);
           return;
         }
+        if (isWhole) this.#midRevision.delete(range);
+        else this.#midRevision.add(range);
         const last = events.at(-1);
-        if (last) this.#options.batch(last.revision);
+        if (last) this.#options.batch(last.revision, this.#midRevision.size === 0);
       },
     };
   }

@@ -55,6 +55,8 @@ export class Keyspace implements Disposable {
   readonly #listening: readonly Disposable[];
   #run = new AbortController();
   #disposed = false;
+  /** While a revision is half applied, the status keeps the count of the last whole one. */
+  #isMidRevision = false;
 
   /** `mostMib`: what the keys may take up, in MiB. With more it fails with KEYS_TOO_LARGE, and keeps those it has. */
   constructor(source: KeySource, log: Log, mostMib = MOST_KEYS_MIB) {
@@ -134,6 +136,7 @@ export class Keyspace implements Disposable {
     signal: AbortSignal,
     again: boolean,
   ): Promise<bigint | null> {
+    this.#isMidRevision = false;
     this.#tell({ scope, ...(!again && { phase: { kind: 'loading', loaded: 0, total: null } }) });
     const others: OtherHistory[] = [];
     const listening = this.#source.onOtherHistory((other) => others.push(other));
@@ -184,10 +187,11 @@ export class Keyspace implements Disposable {
         else this.keys.delete(event.key);
         this.#changes.tell(event);
       },
-      batch: (revision) => {
+      batch: (revision, isWhole) => {
         if (revision > latest) latest = revision;
         this.keys.tell();
-        this.#tell({ revision: String(latest) });
+        this.#isMidRevision = !isWhole;
+        if (isWhole) this.#tell({ revision: String(latest) });
       },
       served: (isServed, failure, behind) => {
         if (isServed) followed();
@@ -210,7 +214,7 @@ export class Keyspace implements Disposable {
   #resumed([range, ...more]: readonly KeyRange[], revision: bigint, signal: AbortSignal): void {
     this.#changes.tellResumed(revision);
     const { index } = this.keys;
-    if (!range || more.length > 0 || index.size > MOST_COMPARED.keys) return;
+    if (!range || more.length > 0 || this.#isMidRevision || index.size > MOST_COMPARED.keys) return;
     const views = Array.from({ length: index.size }, (_, at) => index.view(at));
     if (views.reduce((sum, { length }) => sum + length, 0) > MOST_COMPARED.bytes) return;
     void this.#source.checkKeys(
@@ -266,7 +270,8 @@ export class Keyspace implements Disposable {
   }
 
   #tell(change: Partial<KeysStatus>): void {
-    const now = { keys: this.keys.index.size, clusterId: this.#source.clusterId() };
+    const keys = this.#isMidRevision ? this.#status.value.keys : this.keys.index.size;
+    const now = { keys, clusterId: this.#source.clusterId() };
     this.#status.value = { ...this.#status.value, ...change, ...now };
   }
 }

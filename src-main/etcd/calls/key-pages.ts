@@ -31,7 +31,7 @@ const MOST_WAITING = 2;
 /** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */
 const FEWER = 8;
 /** Keys in the smallest page. As many fit into an answer even at 1.5 MiB each, which is etcd's default limit. */
-export const LEAST_PAGE = FIRST_PAGE / FEWER;
+const LEAST_PAGE = FIRST_PAGE / FEWER;
 /** The time limit for one page, in milliseconds. */
 const PAGE_DEADLINE_MS = 60_000;
 /** A page that takes this long comes over a slow link; further ones are to take about `PACE_MS`. Milliseconds. */
@@ -201,7 +201,7 @@ async function* paged(
       const isLast = asked.rangeEnd === rest.rangeEnd;
       if (isQuick && !isLast && later.length < MOST_WAITING) later.unshift(pageFrom(asked.rangeEnd));
       const answer = await asked.answer.catch((error: unknown) => {
-        if (asked.limit <= LEAST_PAGE || !isTooLarge(error)) throw error;
+        if (isLeast(asked.limit) || !isTooLarge(error)) throw error;
       });
       if (!answer) {
         limit = most = Math.min(most, fewerThan(asked.limit));
@@ -235,6 +235,11 @@ export function nextLimit(limit: number, tookMs: number): number {
   return Math.min(Math.max(Math.round((limit * PACE_MS) / tookMs), FIRST_PAGE), PAGE);
 }
 
+/** Whether a page cannot be asked for with fewer keys, and so gets more time while its data arrives. */
+export function isLeast(limit: number): boolean {
+  return limit <= LEAST_PAGE;
+}
+
 /** How many keys to ask for after a page of `limit` keys was too large. */
 export function fewerThan(limit: number): number {
   return Math.max(LEAST_PAGE, Math.floor(limit / FEWER));
@@ -250,7 +255,8 @@ async function onePage(
   const startedAt = performance.now();
   const request = { ...range, limit: BigInt(limit), keysOnly: true };
   try {
-    const answer = await client.call(rawRange, request, { signal, mostBytes, deadlineMs: PAGE_DEADLINE_MS });
+    const options = { signal, mostBytes, deadlineMs: PAGE_DEADLINE_MS, stretches: isLeast(limit) };
+    const answer = await client.call(rawRange, request, options);
     const page = rawPage(answer, range.key);
     // Without a revision no listing continues, and no watch follows it.
     if (page.revision === 0n) throw new Damaged('no-header');

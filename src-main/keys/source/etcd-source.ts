@@ -43,12 +43,16 @@ function watchKeys(
     void store.dispose();
     listener.missed(why);
   };
-  const session = store.add(
+  const session: WatchSession = store.add(
     new WatchSession(
       client,
       { ...range, startRevision: from },
       {
-        events: (events) => listener.events(events.flatMap(keyEvent)),
+        events: (events) =>
+          listener.events(
+            events.flatMap(keyEvent),
+            (session.revision ?? 0n) >= (events.at(-1)?.kv?.modRevision ?? 0n),
+          ),
         gap: ({ compactRevision }) => missed({ kind: 'compacted', revision: compactRevision }),
         uncertain: (revision) => missed({ kind: 'compacted', revision }),
         wentBack: (told) => missed(otherHistory(told)),

@@ -111,7 +111,7 @@ export class FakeSource implements KeySource {
       this.#watchers.add(watcher);
       listener.following(null);
       const missed = this.#log.filter((event) => event.revision >= from && within(range, event.key));
-      if (missed.length > 0) listener.events(missed);
+      if (missed.length > 0) listener.events(missed, true);
     }
     return toDisposable(() => void this.#watchers.delete(watcher));
   }
@@ -158,7 +158,7 @@ export class FakeSource implements KeySource {
   #write(event: KeyEvent): void {
     this.#log.push(event);
     for (const { range, listener } of [...this.#watchers])
-      if (within(range, event.key)) listener.events([event]);
+      if (within(range, event.key)) listener.events([event], true);
   }
 }
 

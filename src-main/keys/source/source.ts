@@ -27,7 +27,8 @@ export interface KeyListener {
    * reached and the watch has not, for some time; null for none. Called again when that changes.
    */
   following(behind: bigint | null): void;
-  events(events: readonly KeyEvent[]): void;
+  /** A large revision comes in several calls. `isWhole`: the last revision is known to be complete. */
+  events(events: readonly KeyEvent[], isWhole: boolean): void;
   /** No member serves the watch now; it will resume where it was. */
   lost(failure: FailureValue | null): void;
   /** Events cannot be known any more, so the keys must be listed again. No call follows. */

@@ -156,6 +156,42 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
       expect(totals.slice(1, 3)).toEqual([names.length, names.length]);
     });
 
+  it('gives the smallest page more time while it arrives, when larger ones are too slow', async () => {
+    vi.spyOn(client, 'receive').mockImplementation(() => {
+      throw new Failure('CANCELLED', { action: 'RangeStream' });
+    });
+    const call = client.call.bind(client);
+    const late = new Failure('DEADLINE_EXCEEDED', { endpoint: '', afterMs: 60_000 });
+    let calls = 0;
+    // The first call only reads the revision.
+    vi.spyOn(client, 'call').mockImplementation((rpc, request, options) =>
+      calls++ === 0 || options?.stretches ? call(rpc, request, options) : Promise.reject(late),
+    );
+    expect(await listed(slash)).toEqual(names);
+  });
+
+  it('never tells a count from the middle of a large revision', async () => {
+    const many = Array.from({ length: 1000 }, (_, at) => putOperation({ key: bytes(`many/${at}`) }));
+    await txn(client, { success: many });
+    const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
+    onTestFinished(() => keyspace.dispose());
+    await until('the keys are live', () => keyspace.status.value.phase.kind === 'live');
+    const before = keyspace.status.value;
+    const told = new Set([`${before.keys} at ${before.revision}`]);
+    keyspace.status.onChange(() =>
+      told.add(`${keyspace.status.value.keys} at ${keyspace.status.value.revision}`),
+    );
+    const { header } = await deleteRange(client, {
+      key: bytes('many/'),
+      rangeEnd: prefixEnd(bytes('many/')),
+    });
+    await until('the keys are gone', () => keyspace.status.value.keys === before.keys - 1000);
+    expect([...told]).toEqual([
+      `${before.keys} at ${before.revision}`,
+      `${before.keys - 1000} at ${header?.revision}`,
+    ]);
+  });
+
   it('starts again by itself when its revision is compacted, and shows no failure', async () => {
     const source = etcdSource(client, silentLog);
     const revisions = new Set<bigint>();
