@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile, realpath, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { consecutive } from '../../src-main/local/process/ports';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { etcdFolders } from '../support/etcd/etcd';
 import {
@@ -306,6 +307,9 @@ describe('local clusters', () => {
     expect(clusterOf(clusters, id).nodes[0]?.clientPort).toBe(before.firstPort);
     const after = await clusters.suggest(1);
     expect(after.name).toBe('demo-2');
-    expect(after.firstPort).toBeGreaterThanOrEqual((before.firstPort ?? 0) + 6);
+    // Two ports may also fit before the six, when another program holds one there.
+    const ours = consecutive(before.firstPort ?? 0, 6);
+    expect(after.firstPort).not.toBeNull();
+    expect(consecutive(after.firstPort ?? 0, 2).filter((port) => ours.includes(port))).toEqual([]);
   });
 });
