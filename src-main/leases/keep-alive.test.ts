@@ -44,7 +44,7 @@ it('a lease is renewed every third of its time', async () => {
   expect((source.leases.get(1n)?.end ?? 0) - clock()).toBeGreaterThan(3900);
 });
 
-it('hurries at once, but less and less often when the lease is called gone all the time', async () => {
+it('a lease that is reported as gone is renewed at once, but repeated reports back off', async () => {
   await pass(100);
   keepAlive.hurry();
   await pass(300);

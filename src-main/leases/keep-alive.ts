@@ -16,8 +16,6 @@ import type { LeaseSource } from './source';
 
 /** The shortest pause between attempts; a short lease has little time. Milliseconds. */
 const AGAIN_MS = 200;
-/** How long `hurry` does nothing after its first use. Milliseconds. */
-const HURRY_REST_MS = 1000;
 const UNANSWERED: FailureValue = { code: 'LEASE_RENEWAL_UNANSWERED', data: {} };
 
 export interface KeepAliveOptions {
@@ -45,8 +43,9 @@ export class KeepAlive implements Disposable {
   readonly #options: KeepAliveOptions;
   readonly #end = new AbortController();
   readonly #hurried = new Listeners();
-  /** When `hurry` works again, by the clock, and how long it rests after that. */
-  #nextHurry = { at: -Infinity, restMs: HURRY_REST_MS };
+  #hurries = 0;
+  /** `hurry` is ignored before this time, by `clock`. */
+  #nextHurryAt = -Infinity;
   #state: KeepAliveState;
   /** Fires when the lease's time is up and no renewal has been answered. */
   #overdue: NodeJS.Timeout | undefined;
@@ -62,13 +61,13 @@ export class KeepAlive implements Disposable {
   }
 
   /**
-   * Renews at once. Call it when the lease seems to be gone, so that the renewals end before somebody reuses its ID. It then rests, twice
-   * as long each time, because a server may renew a lease and still call it gone.
+   * Renews at once. Call it when the lease seems to be gone, so that the renewals end before somebody reuses its ID. Repeated calls
+   * back off, because a faulty server may renew a lease and still report it as gone.
    */
   hurry(): void {
-    const [time, { at, restMs }] = [this.#options.clock(), this.#nextHurry];
-    if (time < at) return;
-    this.#nextHurry = { at: time + restMs, restMs: 2 * restMs };
+    const time = this.#options.clock();
+    if (time < this.#nextHurryAt) return;
+    this.#nextHurryAt = time + refusedWait(this.#hurries++);
     this.#hurried.tell();
   }
 
