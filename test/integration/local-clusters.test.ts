@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { readFile, realpath, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { consecutive } from '../../src-main/local/process/ports';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { etcdFolders } from '../support/etcd/etcd';
 import {
@@ -305,11 +304,9 @@ describe('local clusters', () => {
     expect(before.name).toBe('demo-1');
     const id = await clusters.create(plan(3, { name: before.name }));
     expect(clusterOf(clusters, id).nodes[0]?.clientPort).toBe(before.firstPort);
-    const after = await clusters.suggest(1);
+    // A smaller cluster could fit into a gap below the first one.
+    const after = await clusters.suggest(3);
     expect(after.name).toBe('demo-2');
-    // Two ports may also fit before the six, when another program holds one there.
-    const ours = consecutive(before.firstPort ?? 0, 6);
-    expect(after.firstPort).not.toBeNull();
-    expect(consecutive(after.firstPort ?? 0, 2).filter((port) => ours.includes(port))).toEqual([]);
+    expect(after.firstPort).toBeGreaterThanOrEqual((before.firstPort ?? 0) + 6);
   });
 });
