@@ -5,7 +5,7 @@ import type { RangeResponse } from '../etcd/gen/kv_pb';
 import type { EtcdClient } from '../etcd/links/client';
 import { meantFor } from '../etcd/meant';
 import { nextKey } from '../etcd/ranges';
-import { fewerThan, isLeast, isTooLarge, nextLimit, unreadable } from '../etcd/calls/key-pages';
+import { fewerThan, isSmallestPage, isTooLarge, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
 import { txnSince } from '../etcd/calls/txn-since';
 import { checkHistory } from '../etcd/watch/watch-start';
@@ -114,11 +114,11 @@ export async function removeInBatches(
       const askedAt = performance.now();
       const page = await range(client, request, {
         deadlineMs: PREFIX_DEADLINE_MS,
-        stretches: isLeast(limit),
+        stretches: isSmallestPage(limit),
         signal,
         ...ofCluster,
       }).catch((error: unknown) => {
-        if (isLeast(limit) || !isTooLarge(error)) throw error;
+        if (isSmallestPage(limit) || !isTooLarge(error)) throw error;
       });
       if (!page) {
         limit = mostKeys = fewerThan(limit);

@@ -201,7 +201,7 @@ async function* paged(
       const isLast = asked.rangeEnd === rest.rangeEnd;
       if (isQuick && !isLast && later.length < MOST_WAITING) later.unshift(pageFrom(asked.rangeEnd));
       const answer = await asked.answer.catch((error: unknown) => {
-        if (isLeast(asked.limit) || !isTooLarge(error)) throw error;
+        if (isSmallestPage(asked.limit) || !isTooLarge(error)) throw error;
       });
       if (!answer) {
         limit = most = Math.min(most, fewerThan(asked.limit));
@@ -235,8 +235,8 @@ export function nextLimit(limit: number, tookMs: number): number {
   return Math.min(Math.max(Math.round((limit * PACE_MS) / tookMs), FIRST_PAGE), PAGE);
 }
 
-/** Whether a page cannot be asked for with fewer keys, and so gets more time while its data arrives. */
-export function isLeast(limit: number): boolean {
+/** Whether a page is as small as pages get. Such a page gets more time as long as its data keeps arriving. */
+export function isSmallestPage(limit: number): boolean {
   return limit <= LEAST_PAGE;
 }
 
@@ -255,7 +255,7 @@ async function onePage(
   const startedAt = performance.now();
   const request = { ...range, limit: BigInt(limit), keysOnly: true };
   try {
-    const options = { signal, mostBytes, deadlineMs: PAGE_DEADLINE_MS, stretches: isLeast(limit) };
+    const options = { signal, mostBytes, deadlineMs: PAGE_DEADLINE_MS, stretches: isSmallestPage(limit) };
     const answer = await client.call(rawRange, request, options);
     const page = rawPage(answer, range.key);
     // Without a revision no listing continues, and no watch follows it.

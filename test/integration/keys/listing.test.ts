@@ -49,6 +49,12 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     return found;
   }
 
+  function breakStreams(): void {
+    vi.spyOn(client, 'receive').mockImplementation(() => {
+      throw new Failure('CANCELLED', { action: 'RangeStream' });
+    });
+  }
+
   it('takes a stream where the server has one', async () => {
     const calls = vi.spyOn(client, 'call');
     expect(await listed(slash)).toEqual(names);
@@ -75,9 +81,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
   it.each([30, 70, 400])(
     'asks for pages of %i keys before their turn, and yields them in order',
     async (pageKeys) => {
-      vi.spyOn(client, 'receive').mockImplementation(() => {
-        throw new Failure('CANCELLED', { action: 'RangeStream' });
-      });
+      breakStreams();
       const call = client.call.bind(client);
       let [underWay, most] = [0, 0];
       vi.spyOn(client, 'call').mockImplementation(async (...asked) => {
@@ -90,9 +94,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
   );
 
   it('leaves no call under way when it ends before a page that was asked for', async () => {
-    vi.spyOn(client, 'receive').mockImplementation(() => {
-      throw new Failure('CANCELLED', { action: 'RangeStream' });
-    });
+    breakStreams();
     const call = client.call.bind(client);
     let underWay = 0;
     vi.spyOn(client, 'call').mockImplementation(async (rpc, request, options) => {
@@ -117,9 +119,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
       new Failure('ANSWER_TOO_LARGE', { endpoint: '', action: 'Range', limitMib: 256 }),
     ],
   ])('takes smaller pages when those of long keys do not arrive, %s', async (_, fitting, failure) => {
-    vi.spyOn(client, 'receive').mockImplementation(() => {
-      throw new Failure('CANCELLED', { action: 'RangeStream' });
-    });
+    breakStreams();
     const call = client.call.bind(client);
     let calls = 0;
     vi.spyOn(client, 'call').mockImplementation((...asked) => {
@@ -157,9 +157,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     });
 
   it('gives the smallest page more time while it arrives, when larger ones are too slow', async () => {
-    vi.spyOn(client, 'receive').mockImplementation(() => {
-      throw new Failure('CANCELLED', { action: 'RangeStream' });
-    });
+    breakStreams();
     const call = client.call.bind(client);
     const late = new Failure('DEADLINE_EXCEEDED', { endpoint: '', afterMs: 60_000 });
     let calls = 0;
@@ -170,7 +168,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     expect(await listed(slash)).toEqual(names);
   });
 
-  it('never tells a count from the middle of a large revision', async () => {
+  it('never reports a count from the middle of a large revision', async () => {
     const many = Array.from({ length: 1000 }, (_, at) => putOperation({ key: bytes(`many/${at}`) }));
     await txn(client, { success: many });
     const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
