@@ -62,5 +62,15 @@ it('starts again when its process was killed between two tasks', async () => {
   const pid = Number(await run('process.pid'));
   expect(pid).not.toBe(process.pid);
   process.kill(pid, 'SIGKILL');
-  await expect.poll(() => run('5').catch(() => null)).toBe(5);
+  expect(await run('5')).toBe(5);
+});
+
+it('does not blame a task for a process that was frozen before it', async () => {
+  const limits = { task: NEVER, abandoned: NEVER, idle: NEVER };
+  const run = await threadWith(limits);
+  const pid = Number(await run('process.pid'));
+  expect(pid).not.toBe(process.pid);
+  process.kill(pid, 'SIGSTOP');
+  limits.task = 3000;
+  expect(await run('6')).toBe(6);
 });

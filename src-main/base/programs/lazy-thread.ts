@@ -22,7 +22,7 @@ export class LazyThread {
 
   /**
    * `work` is what the thread does with a task; it is called only without a thread. VALUE_TOO_COMPLEX when the task runs
-   * out of time or memory. The next one then gets a new thread.
+   * out of time or memory. The next one then gets a new thread, and so does a task whose thread was killed or frozen before it.
    */
   run<Task, T>(
     task: Task,
@@ -30,13 +30,20 @@ export class LazyThread {
     signal?: AbortSignal,
     limitMs = this.#limits.task,
   ): Promise<T> {
-    const result = this.#last.then(async (): Promise<T> => {
+    const attempt = async (): Promise<T> => {
       signal?.throwIfAborted();
       this.#disposed.signal.throwIfAborted();
       if (this.#file === null) return work(task);
+      const used = this.#worker;
       this.#worker ??= this.#start(this.#file);
-      return this.#ask<T>(this.#worker, task, limitMs, signal);
-    });
+      try {
+        return await this.#ask<T>(this.#worker, task, limitMs, signal);
+      } catch (error) {
+        if (used && !used.hasReceived) return attempt();
+        throw error;
+      }
+    };
+    const result = this.#last.then(attempt);
     // Keeps no result.
     this.#last = Promise.allSettled([result]).then(() => undefined);
     return result;

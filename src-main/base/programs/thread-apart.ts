@@ -4,9 +4,11 @@ import { dirname, join } from 'node:path';
 import type { ResourceLimits } from 'node:worker_threads';
 import { stdioApart } from './inherited';
 
-/** What the process says: a message of its thread, or the bug that ended it. */
+/** What the process says: that it has received a message, a message of its thread, or the bug that ended it. */
 export type Told =
-  { readonly message: unknown } | { readonly error: { message: string; stack: string | undefined } };
+  | { readonly received: true }
+  | { readonly message: unknown }
+  | { readonly error: { message: string; stack: string | undefined } };
 
 /**
  * A `Worker` in a process of its own, with its events `message`, `error` and `exit`. V8 aborts the whole process when a thread
@@ -15,6 +17,7 @@ export type Told =
 export class ThreadApart extends EventEmitter {
   readonly #child: ChildProcess;
   readonly #ended: Promise<unknown>;
+  #hasReceived = false;
 
   /** `thread-process.ts` is built as `apart.js`, in the same folder as `file`. */
   constructor(file: string, { resourceLimits }: { readonly resourceLimits: ResourceLimits }) {
@@ -29,14 +32,21 @@ export class ThreadApart extends EventEmitter {
     this.#child = child;
     child.on('error', (error) => this.emit('error', error));
     child.on('message', (told: Told) => {
-      if ('error' in told) this.emit('error', Object.assign(new Error(), told.error));
+      if ('received' in told) this.#hasReceived = true;
+      else if ('error' in told) this.emit('error', Object.assign(new Error(), told.error));
       else this.emit('message', told.message);
     });
     this.#ended = new Promise((resolve) => child.once('close', () => resolve(this.emit('exit'))));
   }
 
+  /** Whether the last message has reached the process. If not, it cannot be the reason why the process ended. */
+  get hasReceived(): boolean {
+    return this.#hasReceived;
+  }
+
   /** A message that cannot be sent is lost with the process, which `exit` tells. */
   postMessage(message: unknown): void {
+    this.#hasReceived = false;
     if (this.#child.connected) this.#child.send(message as Serializable, () => undefined);
   }
 

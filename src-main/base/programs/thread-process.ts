@@ -16,5 +16,7 @@ thread.on('error', ({ code, message, stack }: NodeJS.ErrnoException) => {
   thread.off('exit', end);
   process.send?.({ error: { message, stack } } satisfies Told, end);
 });
-process.on('message', (message) => thread.postMessage(message));
+process.on('message', (message) =>
+  process.send?.({ received: true } satisfies Told, () => thread.postMessage(message)),
+);
 process.on('disconnect', end).on('error', end);
