@@ -35,6 +35,9 @@ const SETTINGS = 4;
 /** The alerts by which a server refuses a client's certificate, or its absence (RFC 8446, 6.2; RFC 5246, 7.4.6). */
 const ABOUT_THE_CLIENT = /CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED|DECRYPT_ERROR|HANDSHAKE_FAILURE/;
 
+/** The server refuses our versions of TLS, or it answers with an older one. */
+const OLD_VERSION = /ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/;
+
 /** Node's code for a trusted certificate that does not have the name that was asked for. */
 const OTHER_NAME = 'ERR_TLS_CERT_ALTNAME_INVALID';
 
@@ -110,6 +113,7 @@ async function ofSecure(
       ? null
       : { code: 'NOT_ETCD', data: { endpoint, found: kindOf(outcome.bytes) } };
   if (outcome.kind === 'silent') return null;
+  if (OLD_VERSION.test(outcome.code)) return { code: 'TLS_TOO_OLD', data: { endpoint } };
   const alert = /ALERT_(.+)$/.exec(outcome.code)?.[1];
   // We offer HTTP/2 alone, which every etcd speaks.
   if (alert === 'NO_APPLICATION_PROTOCOL')
@@ -159,7 +163,7 @@ function isTlsAlert(bytes: Buffer): boolean {
 
 /** The handshake got as far as certificates, or the peer sent an alert of its own. */
 function speaksTls(outcome: Outcome): boolean {
-  if (outcome.kind === 'ended') return outcome.code.includes('ALERT_');
+  if (outcome.kind === 'ended') return outcome.code.includes('ALERT_') || OLD_VERSION.test(outcome.code);
   return outcome.kind === 'untrusted' || (outcome.kind === 'spoke' && isHttp2(outcome.bytes));
 }
 

@@ -6,6 +6,10 @@ export default {
     next: 'Write the address with http:// instead of https://.',
     nextTls: 'Write the address with https:// instead of http://.',
   },
+  TLS_TOO_OLD: {
+    what: '{endpoint} uses a version of TLS that is older than 1.2.',
+    next: 'Turn on TLS 1.2 or 1.3 on the server, or on the proxy in front of it.',
+  },
   CERTIFICATE_OTHER_NAME: {
     what: 'The certificate of {endpoint} is not for “{asked}”; it is for {names}.',
     unnamed: 'The certificate of {endpoint} lists no host names.',

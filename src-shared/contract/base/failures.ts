@@ -140,6 +140,8 @@ const single = {
   ANSWER_TOO_LARGE: v.object({ endpoint: v.string(), action: v.string(), limitMib: v.number() }),
   /** An `http://` endpoint that speaks TLS, or an `https://` one that does not. */
   TLS_MISMATCH: v.object({ endpoint: v.string(), speaks: v.picklist(['tls', 'plain']) }),
+  /** The server has neither TLS 1.2 nor 1.3. */
+  TLS_TOO_OLD: v.object({ endpoint: v.string() }),
   /** The server's certificate is for other names than the one asked for. `names` are those it is for. */
   CERTIFICATE_OTHER_NAME: v.object({ endpoint: v.string(), asked: v.string(), names: v.string() }),
   /** The server's certificate is not valid at this time. */

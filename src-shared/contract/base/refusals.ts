@@ -20,6 +20,7 @@ export function isAccessDenied(code: FailureCode): boolean {
 const OF_ENDPOINT: ReadonlySet<FailureCode> = new Set([
   'NOT_ETCD',
   'TLS_MISMATCH',
+  'TLS_TOO_OLD',
   'CERTIFICATE_OTHER_NAME',
   'CERTIFICATE_EXPIRED',
   'CERTIFICATE_UNTRUSTED',

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createServer, TLSSocket } from 'node:tls';
+import { createServer, type TlsOptions, TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
@@ -50,6 +50,13 @@ describe('a key usage that Node cannot print does not end the process', () => {
   it('in the user’s own certificate', () => {
     expect(clientOf('https://127.0.0.1:1', odd()).certificateUser).toBe('etcd');
   });
+});
+
+it('says that a server has only old versions of TLS', async () => {
+  const files = ca.issue('old', { name: 'old', hosts: ['127.0.0.1'] });
+  const old = { minVersion: 'TLSv1', maxVersion: 'TLSv1.1', ciphers: 'DEFAULT:@SECLEVEL=0' } as const;
+  const client = clientOf(await webServerWith(files, old), { ca: ca.file });
+  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'TLS_TOO_OLD' });
 });
 
 it('a download checks the certificate although NODE_TLS_REJECT_UNAUTHORIZED is 0', async () => {
@@ -139,9 +146,9 @@ describe('a common name', () => {
 });
 
 /** The endpoint of a server that refuses every request, and sends its CA's certificate after its own. */
-async function webServerWith(files: CertificateFiles): Promise<string> {
+async function webServerWith(files: CertificateFiles, options?: TlsOptions): Promise<string> {
   const cert = Buffer.concat([await readFile(files.certificate), await readFile(ca.file)]);
-  const server = createServer({ cert, key: await readFile(files.key) }, (socket) =>
+  const server = createServer({ cert, key: await readFile(files.key), ...options }, (socket) =>
     socket
       .on('error', () => undefined)
       .resume()
