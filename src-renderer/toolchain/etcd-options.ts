@@ -1,3 +1,4 @@
+import type { EtcdInstall } from '@shared/contract/toolchain';
 import { computed, type ComputedRef } from 'vue';
 import { t } from '../i18n/text';
 import { useToolchain } from './toolchain';
@@ -17,8 +18,15 @@ export function useEtcdOptions(): ComputedRef<readonly EtcdOption[]> {
     toolchain.installs.map((install) => ({
       value: install.path,
       label: install.version ?? install.path,
-      hint: install.problem ? t('local.create.unusable') : t(`local.create.source.${install.source}`),
+      hint: hintOf(install, toolchain.installs),
       disabled: install.problem !== null,
     })),
   );
+}
+
+/** Where an etcd is from. Two that would look the same show their paths instead. */
+function hintOf({ path, version, source, problem }: EtcdInstall, all: readonly EtcdInstall[]): string {
+  if (problem) return t('local.create.unusable');
+  const alike = all.filter((other) => other.version === version && other.source === source);
+  return alike.length > 1 ? path : t(`local.create.source.${source}`);
 }

@@ -52,7 +52,7 @@ const built = computed(() => (isOpen.value ? options : options.filter((each) => 
       :aria-label="label"
     >
       <span class="min-w-0 flex-1 truncate">{{ chosen?.label ?? '' }}</span>
-      <span v-if="chosen?.hint" class="shrink truncate text-sm text-ink-faint">{{ chosen.hint }}</span>
+      <span v-if="chosen?.hint" class="max-w-2/3 truncate text-sm text-ink-faint">{{ chosen.hint }}</span>
       <ChevronDown class="size-3.5 shrink-0 text-ink-faint" aria-hidden="true" />
     </SelectTrigger>
     <SelectPortal>
