@@ -10,7 +10,7 @@ import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import DeleteFolder from './DeleteFolder.vue';
 
 vi.mock('../../members/members', () => ({ useMembers: () => ({ state: null }) }));
-vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
+vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null, waiting: [] }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
 const calls = fakeEngine.keys;
