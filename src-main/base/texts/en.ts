@@ -49,7 +49,7 @@ export const en = {
   },
 
   noEndpoint:
-    'etcdctl has no endpoint to ask: no node runs, or the endpoints are different clusters. If it waits, press Ctrl+C.',
+    'etcdctl has no endpoint to ask: no node runs, the connection was deleted, or its endpoints are different clusters. If it waits, press Ctrl+C.',
   passwordKept:
     'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS, or a flag lacks its value. Use --user to sign in there.',
 
