@@ -30,6 +30,9 @@ it.each([
   ['a URL whose password has slashes and dashes', 'postgres://app:hunter2-a/b@db/x', '@db/x'],
   ['a SecretList', '{"kind":"SecretList","items":[{"metadata":{"annotations":{"last":"hunter2"}}}]}', 'last'],
   ['YAML with a byte order mark', '\uFEFFkind: Secret\ndata:\n  pw: hunter2', 'pw: '],
+  ['YAML with a space before its colons', 'kind : Secret\ndata :\n  pw : hunter2', 'pw : '],
+  ['YAML with tabs', 'kind:\tSecret\ndata:\n  pw:\thunter2', 'pw: '],
+  ['YAML with its kind on the next line', 'kind:\n  Secret\ndata:\n  pw: hunter2', 'pw: '],
   ['a List in YAML', 'items:\n- data:\n    pw: hunter2\n  kind: Secret\nkind: List', 'kind: Secret'],
 ])('hides the secret in %s, and keeps the rest', (_, text, kept) => {
   const masked = maskSecrets(text);

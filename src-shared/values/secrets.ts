@@ -20,7 +20,7 @@ const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 const MOST_ENTRIES = 10_000;
 /** The same for all lines of YAML, including those that masking drops. */
 const MOST_LINES = 100_000;
-const YAML_SECRET = /^\uFEFF?kind: +["']?Secret(List)?\b/m;
+const YAML_SECRET = /^\uFEFF?kind[ \t]*:\s+["']?Secret(List)?\b/m;
 
 /**
  * The text without what must not be on a projector: the data of a Kubernetes Secret, private keys in PEM, and passwords
@@ -54,7 +54,8 @@ export function maskStored(text: string, isCut: boolean): string {
 function maskSecretObject(text: string): string {
   if (!text.includes('Secret')) return text;
   // In a YAML List with a Secret, the data of all items is masked.
-  const isInList = /^kind: +["']?List\b/m.test(text) && /^[ -]+kind: +["']?Secret\b/m.test(text);
+  const isInList =
+    /^kind[ \t]*:\s+["']?List\b/m.test(text) && /^[ -]+kind[ \t]*:\s+["']?Secret\b/m.test(text);
   if (isInList || YAML_SECRET.test(text)) return maskYaml(text);
   return maskJson(text);
 }
@@ -77,7 +78,7 @@ function maskYaml(text: string): string {
       continue;
     }
     const field = line.search(/[^\s-]/);
-    open = SECRET_FIELDS.includes(line.slice(field, colon)) ? { field } : null;
+    open = SECRET_FIELDS.includes(line.slice(field, colon).trimEnd()) ? { field } : null;
     kept.push(open && line.slice(colon + 1).trim() !== '' ? masked : line);
   }
   return kept.join('\n');
