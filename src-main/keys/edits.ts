@@ -54,9 +54,11 @@ export async function get(
 ): Promise<{ current: KeyValue | null; revision: string; clusterId?: string }> {
   const request = { key: some(key), revision: BigInt(revision ?? 0) };
   const patiently = { ...VALUE_DEADLINE, ...options };
+  const asked = client.lineage.ask();
   const { kvs, header } = await range(client, request, patiently).catch(async (error: unknown) => {
     throw await namingOldest(client, request, error, log, options.signal);
   });
+  if (request.revision === 0n && kvs[0] && header) client.lineage.read(asked, kvs[0], header);
   const found = kvs[0] ? { current: asKeyValue(kvs[0], header) } : { current: null, ...clusterOf(header) };
   return { ...found, revision: String(header?.revision ?? 0n) };
 }

@@ -9,12 +9,14 @@ import { Fields } from '../fields';
 import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
 import { KV, RangeRequestSchema } from '../gen/kv_pb';
 import { StatusResponseSchema } from '../gen/maintenance_pb';
+import type { KeyValue } from '../gen/mvcc_pb';
 import { COUNT_LIMIT } from '../limits';
 import type { Meant } from '../meant';
 import { RevisionTimes } from '../revision-times';
 import { rpcPath } from '../rpcs';
 import { type ClusterGroup, Sights } from '../sights';
 import { decoded } from './answer';
+import { ReadValues } from './read-values';
 
 /**
  * What was at revision `from` answers from revision `to`: the cluster went back to an earlier state, or another cluster
@@ -77,6 +79,7 @@ export class Lineage {
   #proven = 0n;
   /** They outlast `restart`, because the same cluster ID at other endpoints may be a restored one. */
   readonly #landmarks = new Map<Landmark['kind'], Landmark>();
+  readonly #values = new ReadValues();
   /** The endpoints that have brought keys or events of the present history. */
   readonly #sources = new Set<string>();
   /** What was known before `restart`, until an answer shows whether it still holds. `isLeft` when it is known not to. */
@@ -203,6 +206,7 @@ export class Lineage {
     this.#former = null;
     if (!isOther && to >= from) return;
     this.#landmarks.clear();
+    this.#values.clear();
     this.#sources.clear();
     this.#epoch++;
     this.#wentBack.tell({ kind: isOther ? 'other-cluster' : 'earlier', from, to });
@@ -236,6 +240,13 @@ export class Lineage {
     this.#landmarks.set(kind, { kind, key: new Uint8Array(key), modRevision, value: kept });
   }
 
+  /** Notes a key as the answer with this header has it now. One history never has two values for one change. */
+  read(asked: Asked, kv: KeyValue, header: ResponseHeader): void {
+    if (asked.history !== this.#history || this.isOther(header.clusterId)) return;
+    const modRevision = this.#values.note(kv, header.revision);
+    if (modRevision !== null) this.lacks(asked, { modRevision }, header);
+  }
+
   /** The answer with this header shows that the cluster lacks a landmark. */
   lacks(
     { history }: Asked,
@@ -254,6 +265,7 @@ export class Lineage {
     this.#clusterId = clusterId;
     this.#proven = to;
     this.#landmarks.clear();
+    this.#values.clear();
     this.#sources.clear();
     this.times.clear();
     this.#refuted.clear();

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
 import { Mirror } from '../../../src-main/etcd/watch/mirror';
+import { get } from '../../../src-main/keys/edits';
 import { sessionSource } from '../../../src-main/watch/session-feed';
 import { startSince } from '../../../src-main/watch/since';
 import { etcdFolders, twin } from '../../support/etcd/etcd';
@@ -73,6 +74,26 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     await until('the tree has the new keys', () => textsOf(keyspace).includes('new1'));
     expect(textsOf(keyspace)).toEqual(['a', 'last', 'new1', 'new2', 'z']);
     expect(markers().map(({ kind }) => kind)).toContain('other-history');
+  });
+
+  it('by an open key, when only its value differs', async () => {
+    const { restored, proxy, client } = await histories();
+    await put(client, { key: bytes('new1'), value: bytes('old') });
+    await put(client, { key: bytes('new2'), value: bytes('') });
+    const { status } = keysOf(client);
+    await until('the keys are live', () => status.value.phase.kind === 'live');
+    const { markers } = await logOf(client, 6n);
+    const read = () => get(client, bytes('new1'), null, { log: silentLog });
+    await read();
+    await read();
+
+    proxy.redirect(restored.clientPort);
+    await until('the watch resumes', () => markers().length > 1);
+    expect(client.lineage.epoch).toBe(0);
+    await read();
+    await until('the watch knows', () => markers().some(({ kind }) => kind === 'other-history'));
+    await read();
+    expect(client.lineage.epoch).toBe(1);
   });
 
   it('by a key that is older than its change, when the restored cluster is compacted', async () => {
