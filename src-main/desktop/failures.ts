@@ -1,4 +1,4 @@
-import { type BrowserWindow, dialog } from 'electron';
+import { type BrowserWindow, dialog, type WebContents } from 'electron';
 import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
 import { texts } from '../base/texts';
@@ -62,7 +62,7 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
     const { message, detail, reload, wait } = texts.hangs;
     if ((await ask(message, detail, [reload, wait], 1)) !== 'reload') return;
     reloading = true;
-    webContents.forcefullyCrashRenderer();
+    endPage(webContents);
   };
   window.on('unresponsive', () => void askAboutHang());
   window.on('responsive', () => asking?.abort());
@@ -83,4 +83,14 @@ export function watchFailures(window: BrowserWindow, log: Log): void {
   webContents.on('preload-error', (_event, path, error) => {
     log.error('the preload failed', { path, reason: error.message });
   });
+}
+
+/** Kills the process of a page. `forcefullyCrashRenderer` only asks it to crash, which a frozen process cannot do. */
+function endPage(page: WebContents): void {
+  const pid = page.getOSProcessId();
+  try {
+    if (pid > 0) process.kill(pid, 'SIGKILL');
+  } catch {
+    page.forcefullyCrashRenderer();
+  }
 }

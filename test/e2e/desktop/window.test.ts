@@ -76,6 +76,22 @@ describe('the desktop window', () => {
     expect(await answers()).toEqual(['Stay', 'Wait']);
   });
 
+  it('reloads a page whose process is frozen', async () => {
+    const { electron } = await open();
+    const isNew = await electron.evaluate(async ({ BrowserWindow, dialog }) => {
+      const [window] = BrowserWindow.getAllWindows();
+      if (!window) throw new Error('There is no window');
+      const page = window.webContents;
+      const frozen = page.getOSProcessId();
+      dialog.showMessageBox = () => Promise.resolve({ response: 0, checkboxChecked: false });
+      process.kill(frozen, 'SIGSTOP');
+      window.emit('unresponsive');
+      await new Promise<void>((resolve) => page.once('did-finish-load', () => resolve()));
+      return page.getOSProcessId() !== frozen;
+    });
+    expect(isNew).toBe(true);
+  });
+
   it('asks before it closes while its page is too busy to object', async () => {
     const { app, answers } = await openUnsaved();
     await app.electron.evaluate(async ({ BrowserWindow }) => {
