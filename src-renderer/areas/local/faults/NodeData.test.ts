@@ -44,6 +44,11 @@ it('names the way back while another node has the data', () => {
   expect(textOf([up, up, killed])).toContain('“Replace…” brings it back');
 });
 
+it('warns that acknowledged writes can be lost once most voters have no data', () => {
+  expect(textOf([up, gone, killed])).toContain('even if they were acknowledged');
+  expect(textOf([up, gone, up, up, up])).toContain('“Replace…” brings it back');
+});
+
 it('does not count the old data of removed nodes', () => {
   expect(textOf([up, killed, killed], { isRemoved: true })).toContain('all keys are lost');
 });

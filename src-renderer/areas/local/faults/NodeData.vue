@@ -2,6 +2,7 @@
 import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
 import type { Cluster } from '@shared/contract/local';
 import { type ClusterNode, withoutRemoved } from '@shared/contract/nodes';
+import { quorumOf } from '@shared/etcd/quorum';
 import { holdsData, isAlive } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
@@ -23,6 +24,13 @@ watch(open, () => (failed.value = null));
 const isLastCopy = computed(() =>
   withoutRemoved(cluster.nodes).every((each) => each.name === node.name || !holdsData(each)),
 );
+/** An acknowledged write is only sure to be on a quorum, so it can be lost once as many voters have lost their data. */
+const loss = computed(() => {
+  if (isLastCopy.value) return 'loseLast';
+  const voters = withoutRemoved(cluster.nodes).filter(({ isLearner, joins }) => !isLearner && !joins);
+  const without = voters.filter((each) => each.name === node.name || !holdsData(each));
+  return without.length >= quorumOf(voters.length) ? 'loseQuorum' : 'lose';
+});
 const faults = computed(() => [
   {
     id: 'keepCopy' as const,
@@ -53,7 +61,7 @@ const faults = computed(() => [
   },
   {
     id: 'loseData' as const,
-    text: t(isLastCopy.value ? 'local.data.loseLast' : 'local.data.lose', { node: node.name }),
+    text: t(`local.data.${loss.value}`, { node: node.name }),
     submit: t('local.data.loseNow'),
     icon: Trash2,
     isPossible: true,
