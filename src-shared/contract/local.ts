@@ -188,7 +188,7 @@ export type SnapshotFile = v.InferOutput<typeof snapshotFile>;
 /** The database in a data folder of a node, which a cluster can be restored from. */
 const nodeDatabase = v.object({
   node: v.string(),
-  /** `data`, or the name of a folder that a restore or a recovery has kept. */
+  /** `data`, `data-copy`, or the name of a folder that a restore or a recovery has kept. */
   folder: v.string(),
   file: v.string(),
   /** The last Raft entry that it has saved; null when it does not say. */

@@ -2,6 +2,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { NodeDatabase, SavedEntry } from '@shared/contract/local';
 import { appliedIndexIn, databaseOf, revisionIn, sizeOf } from '../data/data-says';
+import { copyOf } from '../data/folders';
 import { commitIn } from '../data/wal';
 import { clusterIdIn, logOf } from '../data/whose-data';
 import { hasVote } from '../node/member-of';
@@ -12,14 +13,14 @@ import { isAside } from './aside';
 const MOST_KEPT = 10;
 
 /**
- * The databases that no node has open: those of stopped nodes, then the kept ones, newest first. Among folders of one name, the one
+ * The databases that no node has open: those of stopped nodes, then the user's copies, then the kept ones, newest first. Among folders of one name, the one
  * with the most entries comes first. Reads a few pages of each, and leaves out what it cannot find.
  */
 export async function databasesOf(nodes: readonly LocalNode[]): Promise<NodeDatabase[]> {
   const all = (await Promise.all(nodes.map(ofNode))).flat();
   return all.sort(
     (a, b) =>
-      Number(isAside(a.folder)) - Number(isAside(b.folder)) ||
+      Number(a.folder !== 'data') - Number(b.folder !== 'data') ||
       b.folder.localeCompare(a.folder) ||
       Number(b.index) - Number(a.index),
   );
@@ -54,7 +55,7 @@ async function savedBy(node: LocalNode): Promise<SavedEntry[]> {
 
 async function ofNode(node: LocalNode): Promise<NodeDatabase[]> {
   const names = await readdir(node.folder).catch(() => []);
-  const kept = names.filter(isAside).sort().slice(-MOST_KEPT);
+  const kept = [basename(copyOf(node.dataFolder)), ...names.filter(isAside).sort().slice(-MOST_KEPT)];
   const found: NodeDatabase[] = [];
   for (const folder of node.lives ? kept : [basename(node.dataFolder), ...kept]) {
     const file = databaseOf(join(node.folder, folder));

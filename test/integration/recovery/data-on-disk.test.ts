@@ -143,6 +143,16 @@ describe.each(scenarioEtcds())('the data that is left on disk, with etcd $versio
     expect(await value()).toBe('new');
   });
 
+  it('brings the keys back from the copy of a node whose data is lost', async () => {
+    await create(1);
+    await clusters.stop(id);
+    await clusters.onData(id, 'n1', 'keepCopy');
+    expect(await clusters.databases(id)).toMatchObject([{ folder: 'data' }, { folder: 'data-copy' }]);
+    await rm(inNode('n1', 'data'), { recursive: true });
+    await restoreFirst();
+    expect(await value()).toBe('old');
+  });
+
   it('does not start beside data from the other side of a restore', async () => {
     await create(3);
     await clusters.stop(id);

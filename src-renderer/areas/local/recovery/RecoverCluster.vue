@@ -14,7 +14,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatNumber } from '../../../words/format';
+import { formatClock, formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
 import { asBefore } from './as-before';
@@ -154,6 +154,16 @@ const behind = computed(() => {
   const names = { node: chosen.value.name, ahead: best.value.name };
   return t(own < 0n ? 'local.recovery.node.maybeBehind' : 'local.recovery.node.behind', names);
 });
+/** Points to the copies of nodes whose own data is lost. */
+const copies = asBefore(
+  () =>
+    nodes.flatMap(({ node }) =>
+      node.copiedAt === null || holdsData(node)
+        ? []
+        : t('local.recovery.node.copy', { node: node.name, at: formatClock(node.copiedAt) }),
+    ),
+  isBusy,
+);
 // When the quorum returns and is lost again, the earlier choice is out of date.
 watch([open, isNeedless], () => {
   picked.value = null;
@@ -194,6 +204,7 @@ async function confirm(): Promise<void> {
         :lost="t('local.recovery.node.lost', { node: survivor })"
         :busy="isBusy"
         ><p v-if="behind" class="text-warn">{{ behind }}</p>
+        <p v-for="copy in copies" :key="copy" class="text-warn">{{ copy }}</p>
         <p v-if="promotion" class="text-warn">{{ promotion }}</p>
         <p v-if="alarms.length > 0" class="text-warn">{{ t('local.recovery.node.hasAlarm') }}</p>
         <p v-if="isDowngrading && nodes.length > 1" class="text-warn">

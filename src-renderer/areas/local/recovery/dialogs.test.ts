@@ -170,6 +170,13 @@ it('goes by the disks when no node has answered since the app started', async ()
   expect(dialog.text()).toContain('n3 has saved fewer entries than n1');
 });
 
+it('points to the copy of a node whose data is gone', async () => {
+  const cluster = sampleCluster([{ ...killed, isDataGone: true }, killed, killed]);
+  for (const node of cluster.nodes) Object.assign(node, { copiedAt: killed.at });
+  const text = (await recoverDialog(cluster)).text();
+  expect(text.match(/You copied the data of n\d/g)).toEqual(['You copied the data of n1']);
+});
+
 it('does not compare the disks of different clusters', async () => {
   fakeEngine.local.savedEntries.mockResolvedValue([
     { node: 'n1', index: '220', applied: '220', revision: '9', clusterId: 'c1' },

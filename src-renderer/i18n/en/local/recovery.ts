@@ -49,6 +49,7 @@ export default {
     unknown: 'last entry unknown',
     maybeBehind: '{node} may be behind {ahead}. Any writes that it lacks would be lost.',
     behind: '{node} has saved fewer entries than {ahead}. Choose {ahead} to keep more writes.',
+    copy: 'You copied the data of {node} at {at}. That copy may have more writes. To use it, choose “Restore a snapshot…” in the cluster’s menu.',
     cutOff: 'cut off; {hint}',
     learner: 'learner; {hint}',
     becomesVoter:
@@ -70,7 +71,7 @@ export default {
   database: {
     label: 'Or a node’s database',
     choose: 'Choose…',
-    hint: 'It works without the write-ahead log, but may lack the last writes. A folder with a date has the data from before a restore or recovery.',
+    hint: 'It works without the write-ahead log, but may lack the last writes. A folder with a date has the data from before a restore or recovery, and “data-copy” is a copy that you made.',
     index: '{at}, index {index}',
   },
 
