@@ -192,6 +192,7 @@ export class LoggedWatch implements Disposable {
       },
       uncertain: (revision) => {
         this.#complete = false;
+        this.#gap ??= 'uncertain';
         this.#mark({ kind: 'uncertain', revision: revision.toString() });
       },
       behind: (revision) => this.#tellBehind(revision),

@@ -114,8 +114,8 @@ export const watchInfo = v.object({
   deletions: count,
   /** Events in the last whole second. */
   rate: count,
-  /** Why events are missing, if any went missing since the log was last cleared. */
-  gap: v.nullable(v.picklist(['compacted', 'other-history'])),
+  /** Why events are or may be missing, if that happened since the log was last cleared. */
+  gap: v.nullable(v.picklist(['compacted', 'uncertain', 'other-history'])),
   files: v.array(fileInfo),
   /** Whether new events are hidden from the log's views. */
   paused: v.boolean(),

@@ -37,8 +37,8 @@ export default {
   tabState: { resuming: 'resuming', paused: 'paused', failed: 'ended', behind: 'catching up' },
   rate: '{n}/s',
   rateHint: 'Changes in the last second. {n} in all.',
-  gap: { compacted: 'compacted', 'other-history': 'other history' },
-  gapHint: 'Some changes are missing, and the log marks where. Clear the log to remove this note.',
+  gap: { compacted: 'compacted', uncertain: 'may lack deletions', 'other-history': 'other history' },
+  gapHint: 'Some changes may be missing, and the log marks where. Clear the log to remove this note.',
   closePane: 'Close {title}',
   close: 'Close the watch on {what}',
   closing: {

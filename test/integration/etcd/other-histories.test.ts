@@ -322,6 +322,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     await until('the keys are right', () => textsOf(keyspace).join() === 'b');
     if (losesDeletions(version)) {
       expect(markers()).toContainEqual({ kind: 'uncertain', revision: '4' });
+      expect(watch.info.gap).toBe('uncertain');
       expect(markers()).not.toContainEqual(expect.objectContaining({ kind: 'resumed', complete: true }));
     } else {
       await until('the deletion came', () => keys().includes('a'));
