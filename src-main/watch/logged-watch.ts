@@ -69,6 +69,8 @@ export class LoggedWatch implements Disposable {
   #confirming: NodeJS.Timeout | undefined;
   /** Whether nothing was missed since the loss. */
   #complete = true;
+  /** The last revision that may lack deletions. Each resume at it lacks them too. */
+  #uncertainAt: string | null = null;
   /** The revision covered by closed feeds; the current feed may be further. */
   #covered: bigint;
 
@@ -193,13 +195,15 @@ export class LoggedWatch implements Disposable {
       uncertain: (revision) => {
         this.#complete = false;
         this.#gap ??= 'uncertain';
-        this.#mark({ kind: 'uncertain', revision: revision.toString() });
+        this.#uncertainAt = revision.toString();
+        this.#mark({ kind: 'uncertain', revision: this.#uncertainAt });
       },
       behind: (revision) => this.#tellBehind(revision),
       otherHistory: (told) => {
         this.#resumed = null;
         this.#complete = false;
         this.#covered = 0n;
+        this.#uncertainAt = null;
         this.#gap = 'other-history';
         const kind = told.kind === 'earlier' ? 'other-history' : told.kind;
         this.#mark({ kind, last: told.from.toString(), revision: told.to.toString() });
@@ -245,7 +249,8 @@ export class LoggedWatch implements Disposable {
     if (this.#resumed === null) return;
     const { at, ...resumed } = this.#resumed;
     this.#resumed = null;
-    this.#mark({ kind: 'resumed', ...resumed, complete: this.#complete }, at);
+    const complete = this.#complete && resumed.revision !== this.#uncertainAt;
+    this.#mark({ kind: 'resumed', ...resumed, complete }, at);
     this.#complete = true;
   }
 

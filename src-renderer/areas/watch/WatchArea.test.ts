@@ -195,7 +195,7 @@ describe('the watch area', () => {
     expect(wrapper.findAll('[role="option"]')[2]?.get('ins').text()).toBe('2');
     expect(lines[3]).toMatch(/DELETE.*deleted.*\/a\/3.*gone/);
     expect(lines[4]).toContain('Missed revisions 1,300 to 1,305');
-    expect(lines[5]).toContain('Resumed at revision 1,306 on http://e2 after 1.2 s; nothing missed');
+    expect(lines[5]).toContain('Resumed at revision 1,306 on http://e2 after waiting 1.2 s; nothing missed');
     await nextTick();
     expect(asked()).toMatchObject({ watch: 'a', search: new Uint8Array(0), within: 'any' });
   });

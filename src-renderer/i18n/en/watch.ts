@@ -229,8 +229,8 @@ export default {
       compacted: 'Going back only to the oldest revision: earlier changes since {seen} were compacted',
     },
     started: 'Watching from revision {revision} on {endpoint}',
-    resumed: 'Resumed at revision {revision} on {endpoint} after {after}; nothing missed',
-    resumedAfterGap: 'Resumed at revision {revision} on {endpoint} after {after}',
+    resumed: 'Resumed at revision {revision} on {endpoint} after waiting {after}; nothing missed',
+    resumedAfterGap: 'Resumed at revision {revision} on {endpoint} after waiting {after}',
     missed:
       'Missed revisions {from} to {to}: compacted before they arrived. What changed in them is not known',
     missedOne: 'Missed revision {from}: compacted before it arrived. What changed in it is not known',

@@ -323,6 +323,11 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     if (losesDeletions(version)) {
       expect(markers()).toContainEqual({ kind: 'uncertain', revision: '4' });
       expect(watch.info.gap).toBe('uncertain');
+      const resumes = () => markers().filter(({ kind }) => kind === 'resumed').length;
+      await until('the log has the resume', () => resumes() === 1);
+      proxy.cut();
+      proxy.heal();
+      await until('the watch resumes again', () => resumes() === 2);
       expect(markers()).not.toContainEqual(expect.objectContaining({ kind: 'resumed', complete: true }));
     } else {
       await until('the deletion came', () => keys().includes('a'));
