@@ -9,8 +9,8 @@ type LookUp = (name: string, options: LookupAllOptions) => Promise<LookupAddress
 const AT_ONCE = 2;
 /** A lookup that waits for its turn longer than this is tried in a process of its own. Milliseconds. */
 const TURN_MS = 300;
-/** How long such a process may run. Milliseconds. */
-const APART_MS = 3000;
+/** How long such a process may run. A resolver asks its second name server after 5 s. Milliseconds. */
+const APART_MS = 8000;
 const MOST_APART = 8;
 
 /**
@@ -49,6 +49,7 @@ async function inOwnProcess(name: string, options: LookupAllOptions): Promise<Lo
   const printed = await runProgram(process.execPath, ['-e', SCRIPT, JSON.stringify([name, options])], {
     environment: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
     timeoutMs: APART_MS,
+    isTied: true,
     signal: new AbortController().signal,
   });
   return JSON.parse(printed) as LookupAddress[];
