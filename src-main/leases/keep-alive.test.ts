@@ -101,6 +101,16 @@ it('a lease that etcd refuses to renew is taken up again when that is mended in 
   expect(vi.getTimerCount()).toBe(0);
 });
 
+it('a lease that runs out while etcd refuses to renew it ends with that refusal', async () => {
+  source.failure = new Failure('PERMISSION_DENIED', { user: 'ada', action: 'LeaseKeepAlive', key: null });
+  await pass(6000);
+  expect(keepAlive.state.kind).toBe('trying');
+  source.failure = null;
+  source.leases.clear();
+  await pass(1000);
+  expect(keepAlive.state).toMatchObject({ kind: 'ended', failure: { code: 'PERMISSION_DENIED' } });
+});
+
 it('when the lease is gone it is over, says so, and asks no more', async () => {
   source.leases.clear();
   await pass(10_000);

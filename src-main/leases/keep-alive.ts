@@ -107,7 +107,12 @@ export class KeepAlive implements Disposable {
           log.info('a lease is no longer kept alive', { lease: hexId(id), ...failure, cause });
           const seconds = Math.floor((Date.now() - renewedOn) / 1000);
           const tooLate = { code: 'LEASE_RENEWED_TOO_LATE', data: { ttl, seconds } } as const;
-          this.#set({ kind: 'ended', at: now(), failure: isGone && seconds >= ttl ? tooLate : failure });
+          const refusal = isGone && leftMs < 0 ? this.#refusal : null;
+          this.#set({
+            kind: 'ended',
+            at: now(),
+            failure: refusal ?? (isGone && seconds >= ttl ? tooLate : failure),
+          });
           return;
         }
         this.#noteTrying(failure);
@@ -117,6 +122,12 @@ export class KeepAlive implements Disposable {
         await this.#pause(Math.max(AGAIN_MS, waitMs));
       }
     }
+  }
+
+  /** Why etcd refused the last renewal; null when it did not. */
+  get #refusal(): FailureValue | null {
+    const state = this.#state;
+    return state.kind === 'trying' && isAccessDenied(state.failure.code) ? state.failure : null;
   }
 
   /** Returns the new TTL. Throws LEASE_NOT_RENEWED, and whatever the source throws. */
