@@ -100,7 +100,7 @@ it('a write whose endpoint is dropped does not say that somebody cancelled it', 
   );
   await expect(written).rejects.toMatchObject({
     code: 'OUTCOME_UNKNOWN',
-    data: { because: [{ code: 'ENDPOINT_UNREACHABLE' }] },
+    data: { because: [{ code: 'CONNECTION_CLOSED' }] },
   });
   link.dispose();
 });

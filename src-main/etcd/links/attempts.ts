@@ -115,7 +115,7 @@ async function untilAnswered<T>(client: Attempting, task: Timed, send: Send<T>):
         void client.pick({ freshMs: 0, avoid: link }).catch(asFailure);
       }
       if (!read && isDropped(failure, task))
-        throw outcomeUnknown(connectionLost(link), link.endpoint, task.action);
+        throw outcomeUnknown(closedByApp(link), link.endpoint, task.action);
       if (!read && verdict !== 'elsewhere' && verdict !== 'final')
         throw outcomeUnknown(failure, link.endpoint, task.action);
       if (verdict === 'final' || verdict === 'answered') throw failure;
@@ -219,8 +219,8 @@ async function waitBefore(
   await beforeSending(pause(waitMs, signal), task);
 }
 
-function connectionLost({ endpoint }: EndpointLink): Failure {
-  return new Failure('ENDPOINT_UNREACHABLE', { endpoint, reason: { kind: 'lost' } });
+function closedByApp({ endpoint }: EndpointLink): Failure {
+  return new Failure('CONNECTION_CLOSED', { endpoint });
 }
 
 function outcomeUnknown(failure: Failure, endpoint: string, action: string): Failure {

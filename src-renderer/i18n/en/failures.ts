@@ -147,6 +147,10 @@ export default {
     nextNotFound: 'Check the spelling of the host name, and this machine’s DNS.',
     nextNotRunning: 'Start the node to see its status.',
   },
+  CONNECTION_CLOSED: {
+    what: 'Quorate closed its connection to {endpoint} before the answer came, as it does when the endpoints or their settings change.',
+    next: 'Check what is there now before you do it again.',
+  },
   DEADLINE_EXCEEDED: {
     what: '{endpoint} did not answer within {afterMs} ms.',
     next: 'The member may be paused, overloaded or without a leader. Live views are retried automatically; a failed action is not.',

@@ -102,6 +102,8 @@ const single = {
   FILE_SET_ASIDE: v.object({ path: v.string(), aside: v.string(), detail: v.string() }),
   /** The endpoint did not answer in time, or there was no connection to it. */
   ENDPOINT_UNREACHABLE: v.object({ endpoint: v.string(), reason: connectionReason }),
+  /** Quorate itself closed the connection under a call. The server may be healthy. */
+  CONNECTION_CLOSED: v.object({ endpoint: v.string() }),
   /** The call took longer than its deadline. Milliseconds. */
   DEADLINE_EXCEEDED: v.object({ endpoint: v.string(), afterMs: v.number() }),
   /** etcd answered with an error that has no code here yet. */
