@@ -1,5 +1,5 @@
 import { prefixEnd } from '@shared/bytes';
-import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
+import { type KeyValue, MAX_SUBTREE, type SubtreeEdit, type SubtreeKey } from '@shared/contract/keys';
 import type { EtcdctlCommand } from '../base/recorder';
 import { operation, quoted } from '../base/txn-text';
 import {
@@ -26,14 +26,15 @@ export async function readSubtree(
   client: EtcdClient,
   prefix: Uint8Array,
   options: CallOptions,
-): Promise<KeyValue[] | null> {
+): Promise<SubtreeKey[] | null> {
   const read = await readSmallRange(
     client,
     { key: some(prefix), rangeEnd: prefixEnd(prefix) },
     BOUNDS,
     options,
   );
-  return read && read.kvs.map((kv) => asKeyValue(kv, read.header));
+  const { epoch } = client.lineage;
+  return read && read.kvs.map((kv) => ({ ...asKeyValue(kv, read.header), epoch }));
 }
 
 /** A condition of the transaction. `text` is its line for etcdctl, which cannot compare a range. */

@@ -236,6 +236,10 @@ export type KeyFolder = v.InferOutput<typeof keyFolder>;
 /** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
 
+/** A key of a folder that is edited as a whole. Only the epoch shows that keys which the edit leaves alone were restored. */
+const subtreeKey = v.object({ ...keyValue.entries, ...readFrom.entries });
+export type SubtreeKey = v.InferOutput<typeof subtreeKey>;
+
 /** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key; `read` is the old value. */
 const subtreeChange = v.object({
   key: bytes,
@@ -245,7 +249,7 @@ const subtreeChange = v.object({
 });
 const subtreeEdit = v.object({
   prefix: bytes,
-  clusterId,
+  ...readFrom.entries,
   changes: v.pipe(v.array(subtreeChange), v.maxLength(MAX_SUBTREE.changes)),
   /** The lists or items that the edit changes, with all their keys as they were read. Any change in one of them refuses the save. */
   guarded: v.optional(
@@ -404,7 +408,7 @@ export const keys = {
   /** The keys of a small folder with their values, at one revision; null when it is beyond `MAX_SUBTREE`. */
   readSubtree: procedure
     .input(v.object({ connection: connectionRef, prefix: bytes }))
-    .output(v.nullable(v.array(keyValue))),
+    .output(v.nullable(v.array(subtreeKey))),
   /** One transaction. It saves nothing when one of its keys has changed since it was read. */
   writeSubtree: procedure
     .input(v.object({ connection: connectionRef, ...subtreeEdit.entries }))

@@ -3,6 +3,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
 import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { get } from '../../../src-main/keys/edits';
+import { readSubtree, writeSubtree } from '../../../src-main/keys/subtree';
 import { sessionSource } from '../../../src-main/watch/session-feed';
 import { startSince } from '../../../src-main/watch/since';
 import { etcdFolders, twin } from '../../support/etcd/etcd';
@@ -117,6 +118,20 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     proxy.redirect(restored.clientPort);
     await until('the watch goes on', () => markers().length > 1);
     expect(markers()[1]).toMatchObject({ kind: 'other-history' });
+  });
+
+  it('by an edit of a folder that only adds a key', async () => {
+    const { restored, proxy, client } = await histories();
+    await put(client, lost);
+    const { status } = keysOf(client);
+    await until('the keys are live', () => status.value.phase.kind === 'live');
+    const prefix = bytes('l');
+    const [read] = (await readSubtree(client, prefix, {})) ?? [];
+    proxy.redirect(restored.clientPort);
+    await until('the tree has noticed', () => client.lineage.epoch === 1);
+    const changes = [{ key: bytes('later'), value: bytes(''), modRevision: '0' }];
+    const edit = { prefix, changes, clusterId: read?.clusterId, epoch: read?.epoch };
+    await expect(writeSubtree(client, edit, {})).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
   });
 
   it('by the tree alone, when the connection signs in again', async () => {

@@ -1,12 +1,12 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { KeyValue } from '@shared/contract/keys';
+import type { SubtreeKey } from '@shared/contract/keys';
 import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
 import { cancellableCalls } from '../../../rpc/cancellable';
 
 /** A folder as it was read. Its keys are named without its prefix. */
 export interface Subtree {
-  readonly keys: ReadonlyMap<string, KeyValue>;
+  readonly keys: ReadonlyMap<string, SubtreeKey>;
   readonly texts: ReadonlyMap<string, string>;
   readonly yaml: string;
 }

@@ -37,6 +37,13 @@ it('a save names the value that each edited key had, because after a restore its
   expect(writeSubtree.mock.calls[0]?.[0].changes.map(({ read }) => read)).toEqual([bytes('old'), undefined]);
 });
 
+it('a save names the history in which the folder was read', async () => {
+  readSubtree.mockResolvedValue(folder({ a: 'old' }).map((key) => ({ ...key, epoch: 3 })));
+  const edit = await reviewed('a: old\nb: new\n');
+  if (edit.review.value) await edit.save(edit.review.value, { context: {} });
+  expect(writeSubtree.mock.lastCall?.[0].epoch).toBe(3);
+});
+
 it('a folder is refused when its YAML joins more invisible characters in a line than the editor can draw', async () => {
   readSubtree.mockResolvedValue(folder({ a: `${'\x7f'.repeat(13)}\n`.repeat(3000) }));
   const edit = useSubtreeEdit({ kind: 'local', cluster: 'c' }, bytes('f/'), '/');

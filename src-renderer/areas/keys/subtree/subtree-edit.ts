@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type KeyValue, MAX_SUBTREE, type SubtreeEdit } from '@shared/contract/keys';
+import { MAX_SUBTREE, type SubtreeEdit, type SubtreeKey } from '@shared/contract/keys';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
@@ -16,8 +16,8 @@ import { changesOf, fromYaml, type Texts, toYaml } from './subtree-yaml';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
-function subtreeOf(all: readonly KeyValue[], prefix: Uint8Array, delimiter: string): Subtree | null {
-  const [keys, texts] = [new Map<string, KeyValue>(), new Map<string, string>()];
+function subtreeOf(all: readonly SubtreeKey[], prefix: Uint8Array, delimiter: string): Subtree | null {
+  const [keys, texts] = [new Map<string, SubtreeKey>(), new Map<string, string>()];
   for (const each of all) {
     const [path, value] = [textIn(each.key.subarray(prefix.length)), textIn(each.value)];
     // A Kubernetes object has a confirmation of its own before it is saved.
@@ -67,9 +67,11 @@ type Review = ReturnType<typeof reviewOf>;
 
 function editOf({ base: { keys }, changes, guarded }: Review, prefix: Uint8Array): SubtreeEdit {
   const keyOf = (path: string) => Uint8Array.from([...prefix, ...utf8(path)]);
+  const [first] = keys.values();
   return {
     prefix,
-    clusterId: [...keys.values()][0]?.clusterId,
+    clusterId: first?.clusterId,
+    epoch: first?.epoch,
     changes: [...changes].map(([path, value]) => ({
       key: keyOf(path),
       value: value === null ? null : utf8(value),
