@@ -205,7 +205,8 @@ export class MemberObserver implements Disposable {
 
   /** Adds to the rows what the member list and the other rows tell. */
   #completeRows(): void {
-    this.#stalls.update(this.#rows, this.#clock());
+    // The leader of one cluster says nothing about the members of another, even if their IDs are the same.
+    this.#stalls.update(this.#clusters ? [] : this.#rows, this.#clock());
     for (const { url, name } of this.#endpoints) {
       const probe = this.#probes.get(url);
       const memberId = probe?.memberId ?? '';
