@@ -1,5 +1,6 @@
 import { cp } from 'node:fs/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
@@ -117,6 +118,14 @@ describe('of members that each say they lead,', () => {
     const { state } = connect([await leading(1n, () => read), await leading(2n)]);
     await until('it was checked twice', () => read.mock.calls.length >= 2);
     expect(state.value).toMatchObject({ clusters: null, leader: { memberId: '2' } });
+  });
+
+  it('the one with the lower term is not called stalled once they count as different clusters', async () => {
+    const { state, groups } = connect([await leading(1n), await leading(2n)]);
+    await until('they are told apart', () => groups() !== undefined);
+    // A member counts as stalled after 5 s.
+    await pause(6000);
+    expect(state.value.rows.filter(({ isStalled }) => isStalled)).toEqual([]);
   });
 
   it('an old leader and a slow read do not hide a split, and every side is offered', async () => {
