@@ -356,18 +356,18 @@ describe('what is no etcd', () => {
   });
 
   it.each([
-    ['protocol version', 70],
-    ['insufficient security', 71],
-    ['internal error', 80],
-    ['unrecognized name', 112],
-  ])('is not said to want a client certificate when its alert is "%s"', async (_, alert) => {
+    ['protocol version', 70, 'TLS_TOO_OLD'],
+    ['insufficient security', 71, 'ENDPOINT_UNREACHABLE'],
+    ['internal error', 80, 'ENDPOINT_UNREACHABLE'],
+    ['unrecognized name', 112, 'ENDPOINT_UNREACHABLE'],
+  ])('is not said to want a client certificate when its alert is "%s"', async (_, alert, code) => {
     const refusing = createServer((socket) =>
       socket
         .on('error', () => undefined)
         .once('data', () => socket.end(Uint8Array.of(21, 3, 3, 0, 2, 2, alert))),
     );
     const client = clientOf((await listen(refusing)).replace('http', 'https'), null);
-    await expect(getKey(client, key)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
+    await expect(getKey(client, key)).rejects.toMatchObject({ code });
   });
 
   it('is told as another gRPC server', async () => {
