@@ -18,6 +18,7 @@ const { cluster, begins, lost, busy } = defineProps<{
   busy: boolean;
 }>();
 const losing = computed(() => losingNodes(cluster.nodes));
+const removed = computed(() => cluster.nodes.filter(({ isRemoved }) => isRemoved).map(({ name }) => name));
 const up = computed(
   () => cluster.nodes.filter(({ state, joins }) => isServing(state) && joins === null).length,
 );
@@ -29,6 +30,9 @@ const progress = computed(() =>
 <template>
   <p class="text-warn">{{ lost }}</p>
   <p v-if="enablesV2(cluster.tuning.extraFlags)" class="text-warn">{{ t('local.recovery.v2') }}</p>
+  <p v-if="removed.length > 0" class="text-warn">
+    {{ t('local.recovery.rejoins', { nodes: formatList(removed) }, removed.length) }}
+  </p>
   <slot />
   <ol class="flex list-decimal flex-col gap-1 pl-5">
     <li>{{ t('local.recovery.stops') }}</li>

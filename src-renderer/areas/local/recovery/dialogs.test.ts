@@ -177,6 +177,15 @@ it('points to the copy of a node whose data is gone', async () => {
   expect(text.match(/You copied the data of n\d/g)).toEqual(['You copied the data of n1']);
 });
 
+it('says that a removed node becomes a member again', async () => {
+  const cluster = sampleCluster([up, killed, killed]);
+  expect((await recoverDialog(cluster)).text()).not.toContain('a member again');
+  for (const node of cluster.nodes.slice(2)) Object.assign(node, { isRemoved: true });
+  expect((await recoverDialog(cluster)).text()).toContain(
+    'n3 was removed from the cluster, and becomes a member again',
+  );
+});
+
 it('does not compare the disks of different clusters', async () => {
   fakeEngine.local.savedEntries.mockResolvedValue([
     { node: 'n1', index: '220', applied: '220', revision: '9', clusterId: 'c1' },

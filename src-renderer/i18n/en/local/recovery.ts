@@ -3,6 +3,8 @@ export default {
   stops:
     'All nodes stop. If you added a member with etcdctl, stop it yourself: it will not be in the new cluster, and would keep serving old data.',
   join: 'The others join as new members and copy its data.',
+  rejoins:
+    '{nodes} was removed from the cluster, and becomes a member again. | {nodes} were removed from the cluster, and become members again.',
   also: 'Recent versions of etcd raise the revision by a billion and compact the history, which can double the database’s size. Quorate stops renewing this cluster’s leases, and drops changes that wait for a leader. A workload ends when it notices the new cluster, and may write a few of its keys first.',
   v2: 'The v2 API is enabled on this cluster. Only v3 keys go into the new cluster, so save any v2 keys first.',
   safe: 'Each node’s old data is kept beside its new data. If the first node does not start, every node gets its data back.',
