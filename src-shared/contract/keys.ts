@@ -236,7 +236,7 @@ export type KeyFolder = v.InferOutput<typeof keyFolder>;
 /** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
 
-/** A key of a folder that is edited as a whole. Only the epoch shows that keys which the edit leaves alone were restored. */
+/** A key of a folder that is edited as a whole. Its epoch lets a save notice a restore, even if it only adds keys. */
 const subtreeKey = v.object({ ...keyValue.entries, ...readFrom.entries });
 export type SubtreeKey = v.InferOutput<typeof subtreeKey>;
 

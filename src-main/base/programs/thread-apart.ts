@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { ResourceLimits } from 'node:worker_threads';
 import { stdioApart } from './inherited';
 
-/** What the process says: that it has received a message, a message of its thread, or the bug that ended it. */
+/** What the process sends: an acknowledgement, a message from its thread, or the bug that ended it. */
 export type Told =
   | { readonly received: true }
   | { readonly message: unknown }

@@ -240,7 +240,7 @@ export class Lineage {
     this.#landmarks.set(kind, { kind, key: new Uint8Array(key), modRevision, value: kept });
   }
 
-  /** Notes a key as the answer with this header has it now. One history never has two values for one change. */
+  /** Notes the current value of a key. Two values at the same mod revision reveal another history. */
   read(asked: Asked, kv: KeyValue, header: ResponseHeader): void {
     if (asked.history !== this.#history || this.isOther(header.clusterId)) return;
     const modRevision = this.#values.note(kv, header.revision);

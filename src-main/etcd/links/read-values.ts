@@ -6,13 +6,13 @@ const MOST_KEYS = 256;
 
 const digestOf = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('base64');
 
-/** What the keys that were opened last have been read as. It keeps only hashes, so its size does not depend on theirs. */
+/** Remembers the values of recently opened keys. It keeps only hashes, so large values cost no more memory. */
 export class ReadValues {
   readonly #known = new Map<string, { readonly modRevision: bigint; readonly digest: string }>();
 
   /**
-   * Notes a key as it is at `revision`. Returns the revision of an earlier read's change that this one contradicts, with
-   * another value or an older change; null when both can be of one history.
+   * Notes a key as it is at `revision`. If that contradicts an earlier read, because the value differs or the mod revision
+   * went back, returns the earlier mod revision. Otherwise returns null.
    */
   note({ key, value, modRevision }: KeyValue, revision: bigint): bigint | null {
     const [name, digest] = [digestOf(key), digestOf(value)];

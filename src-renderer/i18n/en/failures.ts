@@ -148,7 +148,7 @@ export default {
     nextNotRunning: 'Start the node to see its status.',
   },
   CONNECTION_CLOSED: {
-    what: 'Quorate closed its connection to {endpoint} before the answer came, as it does when the endpoints or their settings change.',
+    what: 'Quorate closed its connection to {endpoint} before the answer came. This happens when the endpoints or their settings change.',
     next: 'Check what is there now before you do it again.',
   },
   DEADLINE_EXCEEDED: {

@@ -218,7 +218,7 @@ export default {
     diskFailsUntil: '{node} exits at the next write to the cluster. After a start, its disk works again.',
     lose: 'Kill {node} and delete its data, as when its disk dies. While the others have a quorum, “Replace…” brings it back.',
     loseQuorum:
-      'Kill {node} and delete its data, as when its disk dies. Most voters are then without their data. Writes that the remaining nodes lack are lost, even if they were acknowledged.',
+      'Kill {node} and delete its data, as when its disk dies. Most voters will then have lost their data. Writes that the remaining nodes lack are lost, even if they were acknowledged.',
     loseLast:
       'Kill {node} and delete its data, as when its disk dies. No other node has the data, so all keys are lost unless you have a copy or a snapshot.',
     loseNow: 'Delete data',

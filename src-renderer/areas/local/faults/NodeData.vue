@@ -24,7 +24,7 @@ watch(open, () => (failed.value = null));
 const isLastCopy = computed(() =>
   withoutRemoved(cluster.nodes).every((each) => each.name === node.name || !holdsData(each)),
 );
-/** An acknowledged write is only sure to be on a quorum, so it can be lost once as many voters have lost their data. */
+/** An acknowledged write may be on just a quorum of voters, so it can be lost once that many have lost their data. */
 const loss = computed(() => {
   if (isLastCopy.value) return 'loseLast';
   const voters = withoutRemoved(cluster.nodes).filter(({ isLearner, joins }) => !isLearner && !joins);
