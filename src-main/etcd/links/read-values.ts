@@ -1,10 +1,11 @@
-import { createHash } from 'node:crypto';
+import { asBuffer } from '../../base/memory/buffer';
+import { mapKey } from '../../base/memory/map-key';
 import type { KeyValue } from '../gen/mvcc_pb';
 
 /** Far more keys than all windows have open. */
 const MOST_KEYS = 256;
 
-const digestOf = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('base64');
+const digestOf = (bytes: Uint8Array) => mapKey(asBuffer(bytes), 0);
 
 /** Remembers the values of recently opened keys. It keeps only hashes, so large values cost no more memory. */
 export class ReadValues {
