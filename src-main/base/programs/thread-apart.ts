@@ -3,6 +3,7 @@ import { EventEmitter } from 'node:events';
 import { dirname, join } from 'node:path';
 import type { ResourceLimits } from 'node:worker_threads';
 import { stdioApart } from './inherited';
+import { asNode } from './as-node';
 
 /** What the process sends: an acknowledgement, a message from its thread, or the bug that ended it. */
 export type Told =
@@ -24,7 +25,7 @@ export class ThreadApart extends EventEmitter {
     super();
     const program = join(dirname(file), 'apart.js');
     const child = spawn(process.execPath, [program, file, JSON.stringify(resourceLimits)], {
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+      env: asNode(),
       serialization: 'advanced',
       stdio: stdioApart('ignore', 'ignore', 'ignore', 'ipc'),
       windowsHide: true,

@@ -4,6 +4,7 @@ import { SCHEMA } from '@shared/patterns/config';
 import { jsonOf } from '@shared/values/json';
 import { Failure } from '../../base/failure';
 import { RunError, runProgram } from '../../base/programs/run';
+import { asNode } from '../../base/programs/as-node';
 
 /** What `process.ts` reads, and what it writes. `detail` says why the schema is unusable. */
 export interface Question {
@@ -28,7 +29,7 @@ export async function problemsApart(
   if (!config.has(SCHEMA) && !edits.some(({ name }) => name === SCHEMA)) return [];
   if (threads === null) return (await import('./validate')).problemsOf(config, edits);
   const output = await runProgram(process.execPath, [join(threads, 'schema.js')], {
-    environment: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+    environment: asNode(),
     input: Buffer.from(JSON.stringify({ config: [...config], edits } satisfies Question)),
     timeoutMs: LIMIT_MS,
     signal: new AbortController().signal,

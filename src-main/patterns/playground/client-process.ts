@@ -4,6 +4,7 @@ import { errorText } from '../../base/failure';
 import type { Log } from '../../base/log';
 import { stdioApart } from '../../base/programs/inherited';
 import type { ClientOrder, FromClient, ToClient } from '../client/protocol';
+import { asNode } from '../../base/programs/as-node';
 
 const AT_FIRST: Belief = {
   phase: 'connecting',
@@ -53,7 +54,7 @@ export class ClientProcess {
     { program, log, hear }: Needs,
   ) {
     const child = fork(program, [order.name], {
-      env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+      env: asNode(),
       execArgv: [],
       serialization: 'advanced',
       stdio: stdioApart('pipe', 'ignore', 'pipe', 'ipc'),

@@ -2,6 +2,7 @@ import dns, { type LookupAddress, type LookupAllOptions } from 'node:dns';
 import { isIP } from 'node:net';
 import { pause } from '../../../base/live';
 import { runProgram } from '../../../base/programs/run';
+import { asNode } from '../../../base/programs/as-node';
 
 type LookUp = (name: string, options: LookupAllOptions) => Promise<LookupAddress[]>;
 
@@ -47,7 +48,7 @@ const SCRIPT = `require('node:dns/promises')
 /** Costs the start of a Node process. Fails as `runProgram` does. */
 async function inOwnProcess(name: string, options: LookupAllOptions): Promise<LookupAddress[]> {
   const printed = await runProgram(process.execPath, ['-e', SCRIPT, JSON.stringify([name, options])], {
-    environment: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+    environment: asNode(),
     timeoutMs: APART_MS,
     isTied: true,
     signal: new AbortController().signal,
