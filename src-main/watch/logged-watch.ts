@@ -61,6 +61,7 @@ export class LoggedWatch implements Disposable {
   #lostTick: number;
   #started = false;
   #gap: WatchInfo['gap'] = null;
+  #droppedAtClear = 0;
   /** How many readers hold it back. */
   #holds = 0;
   #settle: (failure: FailureValue | null) => void = () => undefined;
@@ -133,6 +134,7 @@ export class LoggedWatch implements Disposable {
       paused,
       waiting,
       dropped,
+      droppedAtClear: this.#droppedAtClear,
     };
   }
 
@@ -150,8 +152,8 @@ export class LoggedWatch implements Disposable {
 
   /** Removes what the log shows. */
   clear(): void {
-    // While it is paused, the gap may be among the entries that wait.
-    if (!this.log.paused) this.#gap = null;
+    // While it is paused, what is missing may be among the entries that wait.
+    if (!this.log.paused) [this.#gap, this.#droppedAtClear] = [null, this.log.dropped];
     this.log.clear();
   }
 

@@ -123,6 +123,8 @@ export const watchInfo = v.object({
   waiting: count,
   /** Events that the bounded log dropped, without cleared ones. */
   dropped: count,
+  /** What `dropped` was when the log was last cleared. */
+  droppedAtClear: count,
 });
 export type WatchInfo = v.InferOutput<typeof watchInfo>;
 

@@ -18,6 +18,7 @@ export function watchOf(id: string, more: Partial<WatchInfo> = {}): WatchInfo {
     paused: false,
     waiting: 0,
     dropped: 0,
+    droppedAtClear: 0,
     ...more,
   };
 }

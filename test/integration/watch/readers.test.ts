@@ -138,6 +138,8 @@ it('a slow disk holds the watch back, and gets every event that leaves memory', 
   await until('all are written', () => watch.info.files[0]?.events === keys.length);
   expect(watch.info.dropped).toBe(9);
   expect(eventsIn(file.path)).toMatchObject(keys);
+  watch.clear();
+  expect(watch.info).toMatchObject({ dropped: 9, droppedAtClear: 9 });
 });
 
 it('a full disk ends the file after its last good write, and the watch goes on', async () => {
