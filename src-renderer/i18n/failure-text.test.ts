@@ -182,6 +182,13 @@ test('of a compacted revision the oldest that is left is named when it is known'
   expect(unknown.next).toBe('Choose a later revision.');
 });
 
+test.each(['', '0'])('a call that named no revision ("%s") is not told to choose another one', (revision) => {
+  const compacted = failureText({ code: 'REVISION_COMPACTED', data: { revision, compacted: null } });
+  expect(compacted.what).toBe('The server says that it does not have the revision that this call needs.');
+  expect(compacted.next).toMatch(/^Try again/);
+  expect(failureText({ code: 'REVISION_FUTURE', data: { revision } }).what).toBe(compacted.what);
+});
+
 test('a missing leader is told in a whole sentence when no endpoint is named', () => {
   const { what } = failureText({ code: 'NO_LEADER', data: { endpoint: '' } });
   expect(what).toMatch(/^The members that answer have no working leader/);

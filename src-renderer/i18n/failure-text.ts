@@ -93,6 +93,7 @@ function whatKey(failure: FailureValue): TextKey {
     return 'failures.TLS_MISMATCH.speaksTls';
   if (failure.code === 'CERTIFICATE_EXPIRED' && failure.data.reason === 'not-yet-valid')
     return 'failures.CERTIFICATE_EXPIRED.notYet';
+  if (namesNoRevision(failure)) return 'failures.REVISION_COMPACTED.unnamed';
   if (failure.code === 'REVISION_COMPACTED' && failure.data.compacted !== null)
     return 'failures.REVISION_COMPACTED.upTo';
   if (failure.code === 'PERMISSION_DENIED') {
@@ -114,6 +115,7 @@ function nextKey(failure: FailureValue): TextKey {
     return failure.data.permitted.length > 0
       ? 'failures.PERMISSION_DENIED.nextParts'
       : 'failures.PERMISSION_DENIED.nextNone';
+  if (namesNoRevision(failure)) return 'failures.REVISION_COMPACTED.nextUnnamed';
   if (failure.code === 'REVISION_COMPACTED' && failure.data.compacted !== null)
     return 'failures.REVISION_COMPACTED.nextFrom';
   if (failure.code === 'NO_ENDPOINT' && failure.data.endpoints.length === 0)
@@ -138,6 +140,12 @@ function nextKey(failure: FailureValue): TextKey {
 /** An HTTP status does not prove that no etcd is behind the address. */
 function isHttpStatus(failure: FailureValue): boolean {
   return failure.code === 'NOT_ETCD' && failure.data.found.kind === 'said';
+}
+
+/** The call asked for the latest revision, or for none, so the user has no other revision to choose. */
+function namesNoRevision(failure: FailureValue): boolean {
+  if (failure.code !== 'REVISION_COMPACTED' && failure.code !== 'REVISION_FUTURE') return false;
+  return failure.data.revision === '' || failure.data.revision === '0';
 }
 
 function isMixed(failure: FailureValue): boolean {

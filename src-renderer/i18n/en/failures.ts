@@ -285,7 +285,9 @@ export default {
   REVISION_COMPACTED: {
     what: 'Revision {revision} has been compacted: it is gone for good.',
     upTo: 'Revision {revision} has been compacted: everything before {compacted} is gone for good.',
+    unnamed: 'The server says that it does not have the revision that this call needs.',
     next: 'Choose a later revision.',
+    nextUnnamed: 'Try again. If this keeps happening, check the member’s log.',
     nextFrom: 'Read or watch from {compacted} on.',
   },
   REVISION_FUTURE: {
