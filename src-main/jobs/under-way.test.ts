@@ -68,7 +68,7 @@ it('a deletion that closing the app stops is said to be cut short, unlike a sear
   jobs.run({ kind: 'searchValues', about: {}, connection: null, work: ({ signal }) => untilEnded(signal) });
   await jobs.dispose();
   expect(open().state.value.jobs).toMatchObject([
-    { id, status: { trouble: { failure: { code: 'CUT_SHORT' } } } },
+    { id, progress: { done: 1000, total: 5000 }, status: { trouble: { failure: { code: 'CUT_SHORT' } } } },
   ]);
 });
 

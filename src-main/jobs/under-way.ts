@@ -21,7 +21,8 @@ export class UnderWay {
     this.#log = log;
     this.#file = new KeptFile({ path: join(dataFolder, 'jobs.json'), format, what: 'jobs', log });
     this.left = (this.#file.content?.jobs ?? []).map((each) =>
-      each.status.state === 'running' ? asCutShort(each) : each,
+      // The file has a running job's progress only from some earlier moment.
+      each.status.state === 'running' ? asCutShort({ ...each, progress: null }) : each,
     );
   }
 
@@ -35,10 +36,10 @@ export class UnderWay {
   }
 }
 
-/** How far it came and when it ended is not known; its start stands for its end. */
+/** It came at least as far as its progress says. When it ended is not known, so its start stands for its end. */
 export function asCutShort(ran: Job): Job {
   const trouble = { kind: 'failure', failure: { code: 'CUT_SHORT', data: {} } } as const;
-  return { ...ran, progress: null, status: { state: 'failed', endedAt: ran.startedAt, trouble } };
+  return { ...ran, status: { state: 'failed', endedAt: ran.startedAt, trouble } };
 }
 
 /** A failure's data may have bytes, which JSON cannot hold, and its remedy is out of date by the next start. */

@@ -47,7 +47,9 @@ test('a removal says how much of it was done, however it ended', () => {
   );
   const trouble = { kind: 'failure', failure: { code: 'CUT_SHORT', data: {} } } as const;
   const cut = removal({ state: 'failed', endedAt, trouble });
-  expect(titleOf(cut)).toBe('Deleting app/ was cut short. Some of its keys may still be there.');
+  const title = 'Deleting app/ was cut short. Some of its keys may still be there.';
+  expect(titleOf({ ...cut, progress: null })).toBe(title);
+  expect(titleOf(cut)).toBe(`${title} At least 2,000 of 300,000 keys were done by then.`);
   expect(tookText(cut)).toBe('');
   const data = { endpoint: 'http://a:2379', action: 'Txn', because: [] };
   const unknown = { kind: 'failure', failure: { code: 'OUTCOME_UNKNOWN', data } } satisfies JobTrouble;

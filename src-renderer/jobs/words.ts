@@ -19,7 +19,8 @@ export function titleOf(job: Job): string {
   if ((ending === 'failed' || ending === 'cancelled') && hasCopiedNothing(job))
     return t(`jobs.nothingCopied.${ending}`, named);
   const title = t(`jobs.kind.${kind}.${ending}`, named, typeof count === 'number' ? count : undefined);
-  return inTurn([title, ...leftBehindBy(job)]);
+  const reached = ending === 'cutShort' && progress?.done ? [t('jobs.reached', named)] : [];
+  return inTurn([title, ...reached, ...leftBehindBy(job)]);
 }
 
 /** A write without an answer may have copied keys that the progress does not count. After a restart, any failure may have been one. */

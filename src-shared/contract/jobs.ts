@@ -183,7 +183,7 @@ export function incompleteCopies(all: readonly Job[]): Extract<Job, { kind: 'dup
   );
 }
 
-/** Whether the app was killed or closed meanwhile, so that nobody knows how far the job came and when it ended. */
+/** Whether the app was killed or closed meanwhile, so that nobody knows exactly how far the job came and when it ended. */
 export function isCutShort(status: Job['status']): boolean {
   if (status.state !== 'failed' || status.trouble.kind !== 'failure') return false;
   return status.trouble.failure.code === 'CUT_SHORT';
