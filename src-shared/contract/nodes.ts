@@ -109,6 +109,11 @@ export function withoutRemoved<N extends { readonly isRemoved?: boolean | undefi
   return members.length > 0 ? members : nodes;
 }
 
+/** The nodes that have a vote, as far as their records know. Removed nodes count when no others are left. */
+export function votersOf(nodes: readonly ClusterNode[]): ClusterNode[] {
+  return withoutRemoved(nodes).filter(({ isLearner, joins }) => !isLearner && joins === null);
+}
+
 export const clusterNode = v.object({
   name: v.string(),
   clientPort: v.number(),
