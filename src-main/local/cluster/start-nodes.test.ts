@@ -117,7 +117,7 @@ it('a node that had data is not started without it, and one that never had any i
 
 it('a node that is to join the others is not started while none of them lists it', async () => {
   const added = node('n2');
-  added.joinAs('voter');
+  added.notes.joinAs('voter');
   expect(await start([node('n1'), added])).toMatchObject([
     { code: 'NODE_NOT_JOINED', data: { node: 'n2' } },
     { code: 'ETCD_GONE' },

@@ -1,7 +1,10 @@
-import { lstatSync } from 'node:fs';
+import { lstatSync, mkdirSync } from 'node:fs';
 import { cp, rename, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { Failure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
+import { refuseForeign } from '../../base/files/own-folder';
+import { PRIVATE_FOLDER } from '../../base/private';
 
 /** Whether nothing is at that path. What cannot be looked at is not gone. */
 export function isGone(folder: string): boolean {
@@ -15,6 +18,17 @@ export function isGone(folder: string): boolean {
 /** Throws CLUSTER_FOLDER_GONE. A new folder in its place would look like the cluster, and make the real one look like a copy. */
 export function refuseGoneCluster(folder: string): void {
   if (isGone(folder)) throw new Failure('CLUSTER_FOLDER_GONE', { path: folder });
+}
+
+/** Makes a node's folder unless it exists. Throws as `refuseForeign`, `refuseGoneCluster` and `fileFailure`. */
+export function makeNodeFolder(folder: string): void {
+  try {
+    refuseForeign(folder);
+    refuseGoneCluster(dirname(folder));
+    mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
+  } catch (error) {
+    throw fileFailure(error, folder, 'create');
+  }
 }
 
 /** Of a folder that is a link, only the link is deleted. */

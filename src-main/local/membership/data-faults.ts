@@ -43,7 +43,7 @@ export class DataFaults {
       if (isUnused(node.dataFolder)) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
       const work = () => copy(node.dataFolder, copyOf(node.dataFolder));
       await (node.process?.pausedSince === null ? this.#whilePaused(node, work) : work());
-      node.noteCopy(new Date().toISOString());
+      node.notes.noteCopy(new Date().toISOString());
     });
   }
 
@@ -82,5 +82,5 @@ export class DataFaults {
 
 /** A copy of a node's data has the old member list. A node started on it could wait for members that are gone, or elect itself alone. */
 export function retireCopies(nodes: readonly LocalNode[]): void {
-  for (const node of nodes) if (node.record.copiedAt) node.noteCopy(undefined);
+  for (const node of nodes) if (node.record.copiedAt) node.notes.noteCopy(undefined);
 }

@@ -156,8 +156,8 @@ export class Membership {
     await this.#alone(node.name, 'joining', async () => {
       await this.moves.refuse(node, clientPort);
       await this.#leaveToRejoin(node);
-      node.moveTo(clientPort);
-      node.notePlaced();
+      node.notes.moveTo(clientPort);
+      node.notes.notePlaced();
       if (lives) await this.#rejoin(node);
     });
   }
@@ -176,7 +176,7 @@ export class Membership {
 
   /** Gives a learner a vote as soon as it has caught up. */
   promote(node: LocalNode): void {
-    node.joinAs('voter');
+    node.notes.joinAs('voter');
     this.look();
   }
 
@@ -202,7 +202,7 @@ export class Membership {
     for (const node of this.#cluster.nodes) {
       const { process, record, serves } = node;
       const status = this.#members.row(node)?.status;
-      if (serves && status) node.noteLearner(status.isLearner);
+      if (serves && status) node.notes.noteLearner(status.isLearner);
       if (!process || this.#settling.has(node)) continue;
       if (serves && record.joins) void this.#settle(node);
       this.moves.look(node, process);
@@ -229,7 +229,7 @@ export class Membership {
         await saveIndex(channel, this.#cluster);
         await saveCommit(channel);
         // The user may have asked for its vote meanwhile.
-        if (node.record.joins === joins) node.joinAs(null);
+        if (node.record.joins === joins) node.notes.joinAs(null);
       });
       await this.#cluster.observer().refresh(node.name);
     } catch (error) {
@@ -313,7 +313,7 @@ export class Membership {
       if (!node.record.joins && memberOf(node, members)?.isLearner === false) role = 'voter';
     });
     await erase(node.dataFolder);
-    node.joinAnew(role);
+    node.notes.joinAnew(role);
     this.#cluster.forgetAnswers(node);
   }
 

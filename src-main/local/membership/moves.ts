@@ -38,7 +38,7 @@ export class Moves {
       await this.refuse(node, clientPort);
       const ran = node.lives;
       if (ran) await stop(node);
-      node.moveTo(clientPort);
+      node.notes.moveTo(clientPort);
       if (ran) await start(node);
     });
   }
@@ -136,7 +136,7 @@ export class Moves {
         return;
       }
       if (node.record.movedFrom !== undefined) retireCopies(this.#cluster.nodes);
-      if (peerUrl(node.record) === url) node.notePlaced();
+      if (peerUrl(node.record) === url) node.notes.notePlaced();
     } catch (error) {
       const waitsForUser =
         isFailure(error) && error.code === 'MEMBERS_NEED_USER' && node.record.movedFrom !== undefined;

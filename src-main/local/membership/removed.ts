@@ -24,10 +24,10 @@ export function noteListed(
     const member = memberOf(node, members);
     // A new member has no name until it starts, and the others may have no quorum without it.
     // The node can become that member only when its old data is gone.
-    if (member?.name === '') node.noteRemoved(node.isRemoved && !isUnused(node.dataFolder));
+    if (member?.name === '') node.notes.noteRemoved(node.isRemoved && !isUnused(node.dataFolder));
     // A node can learn of its removal before the member that was asked does.
     else if (by.leader !== null)
-      node.noteRemoved(saysRemoved(node.record.fate) || (!member && !isOfOther(node, by.clusterId)));
+      node.notes.noteRemoved(saysRemoved(node.record.fate) || (!member && !isOfOther(node, by.clusterId)));
   }
 }
 
@@ -46,6 +46,7 @@ export function noteListedOnDisk(nodes: readonly LocalNode[]): void {
   if (others.length === 0 || nodes.some(({ lives }) => lives)) return;
   for (const node of nodes.filter(({ isRemoved }) => isRemoved)) {
     const id = memberIdIn(node.dataFolder);
-    if (id !== null && others.every(({ dataFolder }) => listsMember(dataFolder, id))) node.noteRemoved(false);
+    if (id !== null && others.every(({ dataFolder }) => listsMember(dataFolder, id)))
+      node.notes.noteRemoved(false);
   }
 }

@@ -1,24 +1,20 @@
-import { mkdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { type ClusterNode, isServing, type NodeState } from '@shared/contract/nodes';
-import { errorText, Failure, systemErrorCode } from '../../base/failure';
-import { PRIVATE_FOLDER } from '../../base/private';
-import { refuseGoneCluster } from '../data/folders';
+import { Failure } from '../../base/failure';
+import { makeNodeFolder } from '../data/folders';
 import { pause } from '../../base/live';
-import { fileFailure } from '../../base/files/file-failure';
-import { refuseForeign } from '../../base/files/own-folder';
-import { missingData } from '../data/missing-data';
 import { openingOf } from './opening';
 import { DataPresence, isDeleted } from './data-presence';
 import { type Health, nextHealth, type Seen } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
-import type { Ended, Intent } from './node-fate';
-import { endedAs, fateOf, lackedPort, saysRemoved } from './node-fate';
+import { fateOf, type Intent, saysRemoved } from './node-fate';
+import { NodeNotes } from './node-notes';
 import { endProcess } from '../process/end-process';
 import type { ProcessEnd } from '../process/node-process';
 import { NodeProcess } from '../process/node-process';
 import { clientUrl } from '../process/plan';
+import { spawnFailure } from '../process/spawn-failure';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import type { ListensAt, NodeFate, NodeRecord } from '../record/record';
@@ -34,11 +30,11 @@ export interface Launch {
 
 export interface NodeEvents {
   /** Its state changed. */
-  changed(): void;
+  readonly changed: () => void;
   /** Its record changed, but nothing that is shown. */
-  recordChanged(): void;
+  readonly recordChanged: () => void;
   /** Its process ended; `fate` must be saved. */
-  ended(fate: NodeFate): void;
+  readonly ended: (fate: NodeFate) => void;
 }
 
 /** SIGKILL follows SIGTERM after this time. Without open calls, etcd ends in well under a second. */
@@ -52,10 +48,10 @@ export class LocalNode {
   readonly folder: string;
   readonly dataFolder: string;
   readonly logFile: string;
+  readonly notes: NodeNotes;
   readonly #table: ProcessTable;
   readonly #events: NodeEvents;
   readonly #electionMs: () => number;
-  #record: NodeRecord;
   #process: NodeProcess | null = null;
   #health: Health = { kind: 'starting', since: '', reason: null, failure: null };
   /** By the monotonic clock, which nobody sets back. Milliseconds. */
@@ -63,7 +59,6 @@ export class LocalNode {
   #data = new DataPresence('');
   #stoppingSince: string | null = null;
   #intent: Intent = { kind: 'none' };
-  #ended: Ended;
 
   constructor(
     record: NodeRecord,
@@ -73,17 +68,16 @@ export class LocalNode {
     this.folder = join(of.clusterFolder, record.name);
     this.dataFolder = join(this.folder, 'data');
     this.logFile = join(this.folder, 'etcd.log');
-    this.#record = record;
     this.#electionMs = of.electionMs;
     this.#table = of.table;
     this.#events = of.events;
-    this.#ended = endedAs(record.fate, this.#run());
-    this.#noteData();
+    const { folder, dataFolder, logFile } = this;
+    this.notes = new NodeNotes(record, { folder, dataFolder, logFile, ...of.events });
   }
 
   /** The record as saved to disk. */
   get record(): NodeRecord {
-    return this.#record;
+    return this.notes.record;
   }
 
   /** Whether it has a process, paused or not. */
@@ -98,23 +92,23 @@ export class LocalNode {
 
   /** Whether it serves, and will still do so after the next write. */
   get isSound(): boolean {
-    return this.serves && !this.#record.diskFails;
+    return this.serves && !this.record.diskFails;
   }
 
   /** Whether it is no longer a member; see the record. */
   get isRemoved(): boolean {
-    return this.#record.isRemoved === true && !this.serves;
+    return this.record.isRemoved === true && !this.serves;
   }
 
   /** Whether it is still joining, and may not have all the data yet. */
   get awaitsData(): boolean {
-    const { joins, awaitsData, hasData } = this.#record;
+    const { joins, awaitsData, hasData } = this.record;
     return joins !== undefined && (awaitsData ?? !hasData);
   }
 
   /** Whether it runs with links that go through the app. */
   get isLinked(): boolean {
-    return this.lives && this.#record.listensAt !== undefined;
+    return this.lives && this.record.listensAt !== undefined;
   }
 
   get process(): NodeProcess | null {
@@ -123,7 +117,7 @@ export class LocalNode {
 
   /** `isAside`: whether a recovery has moved the data of the nodes aside. */
   snapshot(busy: boolean, isAside = false): ClusterNode {
-    const { clientPort, peerPort, hasData } = this.#record;
+    const { clientPort, peerPort, hasData } = this.record;
     const state = this.#state();
     const isAtRest = !('pid' in state) && !busy && !isAside;
     const isDataGone = isAtRest && hasData && isDeleted(this.dataFolder);
@@ -131,19 +125,19 @@ export class LocalNode {
       name: this.name,
       clientPort,
       peerPort,
-      clientUrl: clientUrl(this.#record),
+      clientUrl: clientUrl(this.record),
       folder: this.folder,
       logFile: this.logFile,
       state: isDataGone ? { ...state, isDataGone } : state,
-      openToPages: this.#process && openingOf(this.#process, this.#record),
+      openToPages: this.#process && openingOf(this.#process, this.record),
       isLinked: this.isLinked,
-      joins: this.#record.joins ?? null,
+      joins: this.record.joins ?? null,
       ...(this.awaitsData && { awaitsData: true }),
-      ...(this.#record.movedFrom !== undefined && { movedFrom: this.#record.movedFrom }),
-      isLearner: this.#record.isLearner ?? false,
+      ...(this.record.movedFrom !== undefined && { movedFrom: this.record.movedFrom }),
+      isLearner: this.record.isLearner ?? false,
       isRemoved: this.isRemoved && !busy && !isAside,
-      ...(this.lives && this.#record.diskFails && { diskFails: true }),
-      copiedAt: this.#record.copiedAt ?? null,
+      ...(this.lives && this.record.diskFails && { diskFails: true }),
+      copiedAt: this.record.copiedAt ?? null,
       busy,
     };
   }
@@ -153,16 +147,9 @@ export class LocalNode {
    * its peer port. Throws as `openLog` does.
    */
   prepare(listensAt: ListensAt | null): OpenLog {
-    try {
-      refuseForeign(this.folder);
-      refuseGoneCluster(dirname(this.folder));
-      mkdirSync(this.folder, { recursive: true, mode: PRIVATE_FOLDER });
-    } catch (error) {
-      throw fileFailure(error, this.folder, 'create');
-    }
+    makeNodeFolder(this.folder);
     const log = openLog(this.logFile);
-    this.#record = {
-      ...this.#record,
+    this.notes.change({
       fate: { kind: 'running' },
       logOffset: log.offset,
       listensAt: listensAt ?? undefined,
@@ -171,7 +158,7 @@ export class LocalNode {
       pausedSince: undefined,
       diskFails: undefined,
       opened: undefined,
-    };
+    });
     return log;
   }
 
@@ -184,7 +171,8 @@ export class LocalNode {
     try {
       const plan = { ...launch, folder: this.folder, logDescriptor: log.descriptor };
       const started = NodeProcess.spawn(plan, this.#table);
-      if (!(started instanceof NodeProcess)) throw spawnFailure(await started, launch);
+      if (!(started instanceof NodeProcess))
+        throw spawnFailure(await started, launch.identity.path, launch.version);
       this.#begin(started);
     } finally {
       closeLog(log);
@@ -196,9 +184,9 @@ export class LocalNode {
    * had paused it for a copy.
    */
   adopt(entry: ProcessEntry, identity: NodeIdentity): void {
-    const { fate, pausedSince } = this.#record;
+    const { fate, pausedSince } = this.record;
     const wasStopping = this.isStopping;
-    this.#record = { ...this.#record, fate: { kind: 'running' } };
+    this.notes.change({ fate: { kind: 'running' } });
     const process = NodeProcess.adopt(entry, identity, this.#table, pausedSince);
     this.#begin(process);
     // One that does not end is shown as living.
@@ -209,80 +197,28 @@ export class LocalNode {
   /** The record says that it was running, but it has no process now. */
   missed(): void {
     const intent = { kind: this.isStopping ? 'stop' : 'none' } as const;
-    this.#keep(fateOf(intent, { kind: 'missed' }, new Date().toISOString(), this.#run()));
+    this.notes.noteFate(fateOf(intent, { kind: 'missed' }, new Date().toISOString(), this.notes.run));
     this.#events.changed();
   }
 
   /** Whether its record says that it is being stopped. */
   get isStopping(): boolean {
-    const { fate } = this.#record;
+    const { fate } = this.record;
     return fate.kind === 'running' && fate.stopping === true;
-  }
-
-  /** Notes what it is to become among the members; null once it is that. */
-  joinAs(role: NodeRecord['joins'] | null): void {
-    this.#record = { ...this.#record, joins: role ?? undefined };
-    this.#noteData();
-    this.#tell();
-  }
-
-  /** Notes whether it answers as a learner. */
-  noteLearner(isLearner: boolean): void {
-    if (isLearner === (this.#record.isLearner ?? false)) return;
-    this.#tell({ isLearner: isLearner || undefined });
-  }
-
-  /** Its data is gone, so it joins the others as a new node. */
-  joinAnew(role: NodeRecord['joins']): void {
-    this.#record = {
-      ...this.#record,
-      hasData: undefined,
-      awaitsData: true,
-      isRemoved: undefined,
-      movedFrom: undefined,
-      fate: { kind: 'stopped' },
-    };
-    this.#ended = { kind: 'stopped' };
-    this.joinAs(role ?? null);
-  }
-
-  /** From its next start on it listens at this port for clients, and at the next one for the other nodes. */
-  moveTo(clientPort: number): void {
-    const [known, peerPort] = [this.#record.movedFrom ?? this.#record.peerPort, clientPort + 1];
-    this.#record = {
-      ...this.#record,
-      clientPort,
-      peerPort,
-      movedFrom: known === peerPort ? undefined : known,
-      formerPeerPorts: [...new Set([...(this.#record.formerPeerPorts ?? []), known])],
-    };
-    if (lackedPort(this.#ended)) this.#keep({ kind: 'stopped' });
-    this.#tell();
   }
 
   /** If it ended with this trouble, it counts as stopped, because the cause is gone. */
   forgetTrouble(trouble: Reason['trouble']): void {
-    if (this.lives || this.#ended.kind !== 'exited' || this.#ended.reason?.trouble !== trouble) return;
-    this.#keep({ kind: 'stopped' });
-    this.#tell();
-  }
-
-  /** The members know its peer port. */
-  notePlaced(): void {
-    if (this.#record.movedFrom === undefined) return;
-    this.#tell({ movedFrom: undefined });
-  }
-
-  /** There is a copy of its data from that moment; undefined for none that it could start with. */
-  noteCopy(at: string | undefined): void {
-    this.#tell({ copiedAt: at });
+    const { ended } = this.notes;
+    if (this.lives || ended.kind !== 'exited' || ended.reason?.trouble !== trouble) return;
+    this.notes.noteFate({ kind: 'stopped' });
+    this.notes.tell();
   }
 
   /** It could not be started. */
   fail(failure: Failure): void {
     if (this.#process) return;
-    this.#record = { ...this.#record, fate: { kind: 'stopped' } };
-    this.#ended = { kind: 'failed', at: new Date().toISOString(), failure: failure.value };
+    this.notes.noteStopped({ kind: 'failed', at: new Date().toISOString(), failure: failure.value });
     this.#events.changed();
   }
 
@@ -299,26 +235,17 @@ export class LocalNode {
     this.#noteOpened(this.#process.pid);
     if (health === this.#health) return;
     this.#health = health;
-    if (this.serves) this.noteRemoved(false);
-    if (this.serves && this.#record.awaitsData) this.#tell({ awaitsData: undefined });
-    if (this.serves && this.#noteData()) this.#events.recordChanged();
+    if (this.serves) this.notes.noteRemoved(false);
+    if (this.serves && this.record.awaitsData) this.notes.tell({ awaitsData: undefined });
+    if (this.serves && this.notes.noteData()) this.#events.recordChanged();
     this.#events.changed();
   }
 
   /** The next app must notice when the files of this process were replaced meanwhile. */
   #noteOpened(pid: number): void {
-    const [{ inodes }, { opened }] = [this.#data, this.#record];
+    const [{ inodes }, { opened }] = [this.#data, this.record];
     if (!inodes?.log || (opened?.pid === pid && opened.log?.name === inodes.log.name)) return;
-    this.#record = { ...this.#record, opened: { ...inodes, pid } };
-    this.#events.recordChanged();
-  }
-
-  /** Notes whether its member was removed outside Quorate. A node that is still to join has none. */
-  noteRemoved(isRemoved: boolean): void {
-    if (this.#record.joins || isRemoved === (this.#record.isRemoved ?? false)) return;
-    this.#record = { ...this.#record, isRemoved: isRemoved || undefined };
-    if (!isRemoved && saysRemoved(this.#record.fate)) this.#keep({ kind: 'stopped' });
-    this.#tell();
+    this.notes.save({ opened: { ...inodes, pid } });
   }
 
   /** Updates the state from a look at the process table. */
@@ -330,9 +257,8 @@ export class LocalNode {
   #noteLook(process: NodeProcess, isNews: boolean): void {
     if (process !== this.#process) return;
     const [runs, pausedSince] = [process.runs ?? undefined, process.pausedSince ?? undefined];
-    if (runs !== this.#record.runs || pausedSince !== this.#record.pausedSince) {
-      this.#record = { ...this.#record, runs, pausedSince };
-      this.#events.recordChanged();
+    if (runs !== this.record.runs || pausedSince !== this.record.pausedSince) {
+      this.notes.save({ runs, pausedSince });
     }
     if (isNews) this.#events.changed();
   }
@@ -360,15 +286,13 @@ export class LocalNode {
   /** Tells the next app, in case this one is killed meanwhile. */
   noteStopping(stopping: boolean): void {
     if (!this.#process || this.isStopping === stopping) return;
-    this.#record = { ...this.#record, fate: { kind: 'running', ...(stopping && { stopping }) } };
-    this.#events.recordChanged();
+    this.notes.save({ fate: { kind: 'running', ...(stopping && { stopping }) } });
   }
 
   /** Notes that it is paused only for a copy, so that the next app resumes it if this one is killed meanwhile. */
   noteCopying(copying: boolean): void {
     if (!this.#process || this.isStopping) return;
-    this.#record = { ...this.#record, fate: { kind: 'running', ...(copying && { copying }) } };
-    this.#events.recordChanged();
+    this.notes.save({ fate: { kind: 'running', ...(copying && { copying }) } });
   }
 
   /** Sends SIGKILL; resolves when the process has ended. Throws NODE_NOT_ENDED. */
@@ -400,13 +324,13 @@ export class LocalNode {
    * DISK_FAULT_IMPOSSIBLE.
    */
   async failDisk(): Promise<void> {
-    const { diskFails } = this.#record;
+    const { diskFails } = this.record;
     // It may end before the command returns.
-    this.#tell({ diskFails: true });
+    this.notes.tell({ diskFails: true });
     try {
       if (!(await this.#process?.refuseWrites())) throw new Failure('NODE_NOT_RUNNING', { node: this.name });
     } catch (error) {
-      this.#tell({ diskFails });
+      this.notes.tell({ diskFails });
       throw error;
     }
   }
@@ -434,7 +358,7 @@ export class LocalNode {
     this.#stoppingSince = null;
     this.#health = { kind: 'starting', since: process.startedAt, reason: null, failure: null };
     this.#startUntil = performance.now() + START_MS + 2 * this.#electionMs();
-    const { opened } = this.#record;
+    const { opened } = this.record;
     this.#data = new DataPresence(this.dataFolder, opened?.pid === process.pid ? opened : null);
     void process.ended.then((end) => this.#processEnded(process, end));
     this.#events.changed();
@@ -445,41 +369,17 @@ export class LocalNode {
     this.#process = null;
     this.#stoppingSince = null;
     const intent: Intent =
-      this.#intent.kind === 'none' && this.#record.diskFails ? { kind: 'fail-disk' } : this.#intent;
-    const fate = fateOf(intent, end, new Date().toISOString(), this.#run());
-    this.#keep(fate);
+      this.#intent.kind === 'none' && this.record.diskFails ? { kind: 'fail-disk' } : this.#intent;
+    const fate = fateOf(intent, end, new Date().toISOString(), this.notes.run);
+    this.notes.noteFate(fate);
     this.#events.ended(fate);
-    if (saysRemoved(fate)) this.noteRemoved(true);
+    if (saysRemoved(fate)) this.notes.noteRemoved(true);
     this.#events.changed();
-  }
-
-  /** Changes the record, and has it saved and shown. */
-  #tell(change: Partial<NodeRecord> = {}): void {
-    this.#record = { ...this.#record, ...change };
-    this.#events.recordChanged();
-    this.#events.changed();
-  }
-
-  #keep(fate: NodeFate): void {
-    this.#record = { ...this.#record, fate };
-    this.#ended = endedAs(fate, this.#run());
-    this.#noteData();
-  }
-
-  /** Notes that it has data, once it has; says whether that is new. */
-  #noteData(): boolean {
-    if (this.#record.hasData || missingData(this.dataFolder) !== null) return false;
-    this.#record = { ...this.#record, hasData: true };
-    return true;
-  }
-
-  #run() {
-    return { folder: this.folder, logFile: this.logFile, logOffset: this.#record.logOffset };
   }
 
   #state(): NodeState {
     const process = this.#process;
-    if (!process) return this.#ended;
+    if (!process) return this.notes.ended;
     const { pid } = process;
     if (this.#stoppingSince !== null) return { kind: 'stopping', pid, since: this.#stoppingSince };
     const { kind, since, reason, failure } = this.#health;
@@ -489,16 +389,4 @@ export class LocalNode {
     if (kind === 'unhealthy' && reason) return { kind, pid, since, reason, failure };
     return { kind: kind === 'up' ? 'up' : 'starting', pid, since: process.startedAt };
   }
-}
-
-function spawnFailure(error: unknown, { identity, version }: Launch): unknown {
-  const code = systemErrorCode(error);
-  if (code === null) return error;
-  if (code === 'ENOENT') return new Failure('ETCD_GONE', { version, path: identity.path }, { cause: error });
-  if (code === 'EMFILE' || code === 'ENFILE') return fileFailure(error, identity.path, 'open');
-  return new Failure(
-    'ETCD_UNUSABLE',
-    { path: identity.path, reason: { kind: 'said', detail: errorText(error) } },
-    { cause: error },
-  );
 }

@@ -251,19 +251,19 @@ export class Recovery {
       await start(first);
       await served(first);
       // All of it is saved at once: a node that is not to join could begin a cluster of its own.
-      first.joinAs(null);
+      first.notes.joinAs(null);
       // With authentication on, it never says so itself.
-      first.noteLearner(false);
-      for (const [index, node] of others.entries()) node.joinAnew(roles[index]);
+      first.notes.noteLearner(false);
+      for (const [index, node] of others.entries()) node.notes.joinAnew(roles[index]);
       await note({ aside: undefined });
     } catch (error) {
-      for (const [node, role] of joined) node.joinAs(role);
+      for (const [node, role] of joined) node.notes.joinAs(role);
       await this.#putBack(aside, [first]);
       throw error;
     }
     forgetAnswers(others);
     // A copy of before belongs to another cluster now: no member would talk to a node that starts with it.
-    for (const node of nodes()) node.noteCopy(undefined);
+    for (const node of nodes()) node.notes.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
     await joinInTurn(others, nodes(), start, signal).catch((error: unknown) => {
       if (!isFailure(error)) throw error;
