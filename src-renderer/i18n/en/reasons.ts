@@ -96,6 +96,7 @@ export default {
     order: 'its keys are not in order',
     revision: 'a revision in it is impossible',
     more: 'what it says about further keys is impossible',
+    refusals: 'it lists keys that the server keeps refusing to delete',
     token: 'its token is too long, or has characters that cannot be sent',
     packing: 'it is compressed, which Quorate does not ask for',
     empty: 'there is nothing in it',

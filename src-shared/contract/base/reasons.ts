@@ -147,6 +147,8 @@ export const damages = [
   'revision',
   /** It says that there is more before the limit that was asked for, or against its own count. */
   'more',
+  /** Guarded transactions keep failing, although the keys that it lists satisfy the guards. */
+  'refusals',
   /** A token that is no text that a call can carry. */
   'token',
   /** It is compressed, which nobody asked for. */
