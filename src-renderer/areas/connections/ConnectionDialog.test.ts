@@ -224,6 +224,14 @@ describe('the dialog of a connection', () => {
     expect(wrapper.text()).toContain('notes.txt does not describe a connection.');
   });
 
+  it('reads none of a great many dropped files', async () => {
+    const { wrapper, field } = show(null);
+    const files = Array.from({ length: 11 }, () => new File(['ETCDCTL_ENDPOINTS=https://a:1'], '.env'));
+    await wrapper.get('form').trigger('drop', { dataTransfer: { files, getData: () => '' } });
+    await vi.waitFor(() => expect(wrapper.text()).toContain('Drop at most 10 files at a time.'));
+    expect(field('Endpoints').element.value).toBe('');
+  });
+
   it('says why a dropped certificate is refused', async () => {
     fakeEngine.connections.keepPem.mockResolvedValue({ parts: [], path: '', hazard: 'explicit-curve' });
     const { wrapper } = show(null);

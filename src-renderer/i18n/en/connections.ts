@@ -100,6 +100,7 @@ export default {
   drop: {
     nothing: 'What you dropped does not describe a connection.',
     unknown: '{name} does not describe a connection.',
+    many: 'Drop at most {n} files at a time. None of these was read.',
     large: '{name} is too large for a description of a connection.',
     refused: '{name} cannot be used: {reason}.',
     noPem: '{name} contains neither a certificate nor a private key.',

@@ -41,10 +41,16 @@ it.each([
   expect(readPasted(text)?.connection.endpoints).toEqual(['http://a:2379']);
 });
 
-it('a file is read up to its 20,000th scalar', () => {
+it('a file is read up to its 10,000th scalar', () => {
   const after = (count: number) => readPasted(`a: [${'1,'.repeat(count)}]\nendpoints: a:2379`);
-  expect(after(19_999)?.connection.endpoints).toEqual(['http://a:2379']);
-  expect(after(20_000)).toBeNull();
+  expect(after(9_999)?.connection.endpoints).toEqual(['http://a:2379']);
+  expect(after(10_000)).toBeNull();
+});
+
+it('a text of more than 10,000 lines is not read', () => {
+  const after = (count: number) => readPasted('x\n'.repeat(count) + COMMAND);
+  expect(after(9_999)?.connection.endpoints).toEqual(['http://a:2379']);
+  expect(after(10_000)).toBeNull();
 });
 
 it('an empty variable does not multiply what is missing in it', () => {

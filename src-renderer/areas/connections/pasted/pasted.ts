@@ -46,6 +46,8 @@ export interface Pasted {
 
 /** Longer texts describe no connection. Characters. */
 const LONGEST = 200_000;
+/** A line takes time to read however short it is, so each counts as this many characters. */
+const LINE = 20;
 /** Further endpoints are left out, because each is looked up in each container. The form refuses far fewer. */
 const MOST_ENDPOINTS = 4 * MAX_ENDPOINTS;
 /** The variables in a longer login stay unnamed, because each would take a search through it. Characters. */
@@ -58,7 +60,7 @@ const LONGEST_LOGIN = 1000;
  * would use: TLS if one of its files is given.
  */
 export function readPasted(text: string, longest = LONGEST): Pasted | null {
-  if (text.length > longest) return null;
+  if (text.length > longest || text.split('\n').length * LINE > longest) return null;
   for (const each of [text, asCommand(text), BARE_LOGIN.test(text) ? `http://${text.trim()}` : null]) {
     if (each === null) continue;
     const yaml = new Settings();

@@ -14,8 +14,8 @@ import { type Entry, yamlEntries } from './yaml';
 
 /** The names that lead to a scalar, together. Each item of a list repeats them, so longer ones are left out. Characters. */
 const LONGEST_PATH = 500;
-/** Further scalars are ignored. Only a text with fewer than ten characters per scalar gets this far. */
-const MOST_SCALARS = 20_000;
+/** Further scalars are ignored. A manifest has about forty characters for each, so the longest paste has half as many. */
+const MOST_SCALARS = 10_000;
 /** Commands inside the words of commands. A word can stand for itself, as `$(etcdctl get a)` does. */
 const DEEPEST_COMMAND = 5;
 
@@ -108,9 +108,7 @@ export function readShell(text: string, settings: Settings): void {
 export function readYaml(text: string, settings: Settings): void {
   const scope = new Scope();
   const reader = new ShellReader(settings, scope);
-  const entries = yamlEntries(text)
-    .slice(0, MOST_SCALARS)
-    .filter(({ path }) => lengthOf(path) <= LONGEST_PATH);
+  const entries = yamlEntries(text, MOST_SCALARS).filter(({ path }) => lengthOf(path) <= LONGEST_PATH);
   settings.containers = containersOf(entries);
   const commands = new Map<string, Word[]>();
   const names = namesOf(entries);

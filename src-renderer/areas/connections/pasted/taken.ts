@@ -7,6 +7,9 @@ import { announceFailure } from '../../../words/announce';
 import { shortened } from '../../../words/format';
 import { type Pasted, type PastedConnection, type PastedNote, readPasted } from './pasted';
 
+/** The files of one drop. A connection needs four at most: its settings, a CA, a certificate and a key. */
+const MOST_FILES = 10;
+
 /** What to tell about a paste or a drop. */
 export interface TakenLine {
   readonly tone: 'ok' | 'warn';
@@ -40,6 +43,10 @@ export function useTaken(take: (connection: PastedConnection) => void): Taken {
       const pasted = readPasted(data.getData('text'));
       if (pasted) show(pasted);
       else lines.value = [{ tone: 'warn', text: t('connections.drop.nothing') }];
+      return;
+    }
+    if (files.length > MOST_FILES) {
+      lines.value = [{ tone: 'warn', text: t('connections.drop.many', { n: MOST_FILES }) }];
       return;
     }
     reading.value = true;

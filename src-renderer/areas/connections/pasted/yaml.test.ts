@@ -28,3 +28,11 @@ test('lists in brackets may go over lines, and what follows them is read', () =>
     'm=n',
   ]);
 });
+
+test.each([
+  ['in brackets', 'a: [1, 2, 3, 4]\nb: 5', ['1', '2', '3']],
+  ['on lines', 'a: 1\nb: 2\nc: 3\nd: 4', ['1', '2', '3']],
+  ['that are empty', 'a: [,,1,2]\nb: 3', ['1']],
+])('reading stops at the limit on scalars %s', (_, text, values) => {
+  expect(yamlEntries(text, 3).map(({ value }) => value)).toEqual(values);
+});

@@ -4,8 +4,8 @@ export interface Entry {
   readonly value: string;
 }
 
-/** Deeper maps and lists are left out; no file about etcd has more than ten levels. */
-const DEEPEST = 50;
+/** Deeper maps and lists are left out; a manifest about etcd has about ten levels. */
+const DEEPEST = 20;
 
 /** Whether a line of the text has the form `name: value`, or the whole text that of JSON: `[Unit]` and a prompt are none. */
 export function looksLikeYaml(text: string): boolean {
@@ -16,13 +16,14 @@ export function looksLikeYaml(text: string): boolean {
 
 /**
  * The scalars of a YAML or JSON text, as far as files about etcd use YAML: maps and lists by indentation or in
- * brackets, quotes, comments, block scalars. Never throws: what it cannot read it leaves out. Goes through the text once.
+ * brackets, quotes, comments, block scalars. Never throws: what it cannot read it leaves out. Goes through the text once,
+ * and stops after `most` scalars. Empty ones count too, although they are left out.
  */
-export function yamlEntries(text: string): readonly Entry[] {
+export function yamlEntries(text: string, most = Infinity): readonly Entry[] {
   const lines = linesOf(text);
   const entries: Entry[] = [];
   let frames: Frame[] = [];
-  for (let at = 0; at < lines.length;) {
+  for (let at = 0; at < lines.length && entries.length < most;) {
     const { text: line, end } = lines[at++] ?? NO_LINE;
     if (/^\s*(#|---|\.\.\.|$)/.test(line)) continue;
     let indent = indentOf(line);
@@ -42,7 +43,7 @@ export function yamlEntries(text: string): readonly Entry[] {
       if (frames.length < DEEPEST) frames.push({ indent, name: unquoted(name), isItem: false, items: 0 });
     }
     const said = name === undefined ? rest : (value ?? '');
-    const path = frames.flatMap((frame) => (frame.name === '' ? [] : [frame.name]));
+    const path = frames.map((frame) => frame.name).filter((each) => each !== '');
     if (/^[|>][+-]?\d?\s*(#.*)?$/.test(said)) {
       const begin = at;
       const outer = frames.at(-1)?.indent ?? -1;
@@ -50,15 +51,12 @@ export function yamlEntries(text: string): readonly Entry[] {
       const block = lines.slice(begin, at).map((each) => each.text);
       entries.push({ path, value: block.join('\n') });
     } else if (/^[{[]/.test(said)) {
-      const flow = new Flow(text, end - said.length);
+      const flow = new Flow(text, end - said.length, most);
       flow.read(path, entries);
       while (at < lines.length && (lines[at - 1] ?? NO_LINE).end < flow.at) at++;
-    } else {
-      const scalar = unquoted(said);
-      if (scalar !== '') entries.push({ path, value: scalar });
-    }
+    } else entries.push({ path, value: unquoted(said) });
   }
-  return entries;
+  return entries.filter(({ value }) => value !== '');
 }
 
 interface Line {
@@ -115,7 +113,8 @@ class Flow {
 
   constructor(
     readonly text: string,
-    at = 0,
+    at: number,
+    readonly mostEntries: number,
   ) {
     this.#at = at;
   }
@@ -129,11 +128,11 @@ class Flow {
   read(path: readonly string[], entries: Entry[]): void {
     const open = path.length < DEEPEST ? this.#take(/[{[]/y) : '';
     if (open === '') {
-      const value = this.#scalar();
-      if (value !== '') entries.push({ path, value });
+      entries.push({ path, value: this.#scalar() });
       return;
     }
     for (let item = 0; this.#take(/[}\]]/y) === '' && this.#at < this.text.length; item++) {
+      if (entries.length >= this.mostEntries) return;
       const before = this.#at;
       const name = open === '{' ? this.#name() : `#${item}`;
       this.read([...path, name], entries);
