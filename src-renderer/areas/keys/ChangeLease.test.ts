@@ -65,7 +65,7 @@ it('keeps a value that somebody else wrote in the meantime', async () => {
   const { wrapper, submit, isOpen } = show();
   await submit('');
   expect(wrapper.text()).toContain(
-    'The key changed in the meantime, at revision 1,204. Nothing was written.',
+    'The key changed in the meantime, at revision 1,204, so this attempt changed nothing.',
   );
   await submit('');
   expect(put).toHaveBeenLastCalledWith(

@@ -121,7 +121,7 @@ describe('the deletion of a folder', () => {
     calls.removePrefix.mockResolvedValue({ kind: 'changed', count: 151, revision: '1300' });
     await wrapper.get('input').setValue('/app/');
     await submit();
-    expect(wrapper.get('[role="alert"]').text()).toContain('Nothing was deleted.');
+    expect(wrapper.get('[role="alert"]').text()).toContain('this attempt deleted nothing.');
     expect(wrapper.text()).toContain('151 keys start with it.');
     expect(wrapper.get('input').element.value).toBe('');
     calls.removePrefixInBatches.mockResolvedValue({ job: 'j1' });

@@ -204,13 +204,14 @@ export default {
     invalidHex: '“{found}” in line {line}, column {column} is not a pair of hex digits.',
     invalidHexEnd: 'One digit is missing in line {line}, column {column}: a byte has two.',
   },
+  /** An earlier save without an answer may have been applied, so no text about a conflict says that nothing was written. */
   changed: {
     title: 'This key was changed at revision {revision}',
-    text: 'Your edit is based on revision {base}. Nothing was overwritten.',
-    textNew: 'You started your edit before this key existed. Nothing was overwritten.',
+    text: 'Your edit is based on revision {base}, and has not overwritten that change.',
+    textNew: 'You started your edit before this key existed, and have not overwritten it.',
     history: 'The cluster has another history now',
     historyText:
-      'A snapshot was restored, or another cluster answers. Your edit is based on revision {base} of the earlier history; the key is at revision {revision} now. Nothing was overwritten.',
+      'A snapshot was restored, or another cluster answers. Your edit is based on revision {base} of the earlier history. The key is at revision {revision} now, but its value may differ, so compare before you save.',
     historyDeleted:
       'A snapshot was restored, or another cluster answers, and this key does not exist there. Your edit is kept. Saving it creates the key.',
     historyGone:
@@ -257,7 +258,7 @@ export default {
   conflict: {
     title: 'This key was changed in the meantime',
     titleDeleted: 'This key was deleted in the meantime',
-    text: 'Nothing was saved. Choose which value to keep.',
+    text: 'Your edit has not overwritten that change. Choose which value to keep.',
     theirs: 'Theirs, revision {revision}',
     theirsDeleted: 'Theirs: deleted',
     mine: 'Yours',
@@ -283,14 +284,14 @@ export default {
     noLease: 'No lease',
     leaseHint: 'The key is deleted when this lease ends.',
     leaseInvalid: 'A lease ID is 1 to 16 hex digits, or a decimal that is negative or longer, and not 0.',
-    exists: 'This key already exists (revision {revision}). Nothing was written.',
+    exists: 'This key already exists (revision {revision}), and was not overwritten.',
     open: 'Open it',
     done: 'Created {key}',
     submit: 'Create',
   },
   changeLease: {
     title: 'Change lease',
-    changed: 'The key changed in the meantime, at revision {revision}. Nothing was written.',
+    changed: 'The key changed in the meantime, at revision {revision}, so this attempt changed nothing.',
     hasLease: 'It now has lease {lease}.',
     hasNone: 'It now has no lease.',
     submit: 'Change',
@@ -303,7 +304,7 @@ export default {
     factsLease: '{size}, modified at revision {revision}, lease {lease}',
     draft: 'Your unsaved edit is lost, too.',
     reload: 'Reload the key',
-    changed: 'It changed in the meantime, at revision {revision}. Nothing was deleted.',
+    changed: 'It changed in the meantime, at revision {revision}, so this attempt did not delete it.',
     gone: 'This key no longer exists.',
     submit: 'Delete',
     submitChanged: 'Delete it as it is now',
@@ -323,7 +324,7 @@ export default {
     filtered: 'Your search does not limit this: the keys that it hides are deleted, too.',
     drafts: 'You have unsaved edits in this folder. They are kept until you save or discard them.',
     everywhere: 'Counted by the cluster at revision {revision}.',
-    changed: 'Keys were created since you confirmed. Nothing was deleted.',
+    changed: 'Keys were created since you confirmed, so this attempt deleted nothing.',
     changedText: 'If others keep writing here, choose what to delete.',
     scope: 'What to delete',
     scopes: {

@@ -144,7 +144,7 @@ export default {
     saveHint: 'Saves all changes at once, and only if nobody else has changed these settings',
     saved: 'Saved as revision {revision}',
     discard: 'Discard',
-    conflict: 'Nothing was saved, because one of these settings has changed meanwhile.',
+    conflict: 'This attempt saved nothing, because one of these settings has changed meanwhile.',
     invalid: 'Nothing was saved, because the schema does not allow it.',
     schema: 'Schema…',
     schemaTitle: 'JSON Schema',

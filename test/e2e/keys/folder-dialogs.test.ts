@@ -100,7 +100,7 @@ describe('by keyboard, a user', () => {
     await etcdctl('put', 'router/rule', 'theirs');
     await etcdctl('put', 'router/service', 'app');
     await keyboard.press('Control+s');
-    await dialog().getByText('Nothing was saved').waitFor();
+    await dialog().getByText('This attempt saved nothing').waitFor();
     await dialog().getByText('theirs').waitFor();
     await press('Save');
     await closed();

@@ -148,7 +148,7 @@ it('an edit of a named prefix survives another area, and does not overwrite some
   await etcdctl('put', '/shop/limit', '15');
   await openArea(app.page, 'Patterns');
   await view.setting('limit').press('Enter');
-  await view.reads('Nothing was saved');
+  await view.reads('This attempt saved nothing');
   await view.reads('It is now: 15');
   await view.click('Keep mine');
   // The field has the focus again, so Enter saves.

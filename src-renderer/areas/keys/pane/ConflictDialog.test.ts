@@ -74,7 +74,7 @@ describe('a key that two people changed', () => {
     expect(wrapper.get('[role="dialog"]').attributes('aria-label')).toBe(
       'This key was changed in the meantime',
     );
-    expect(wrapper.text()).toContain('Nothing was saved.');
+    expect(wrapper.text()).toContain('Your edit has not overwritten that change.');
     expect([side('Theirs, revision 1,204'), side('Yours')]).toEqual(['theirs', 'mine']);
     expect(wrapper.text()).toContain(
       '“Keep mine” overwrites revision 1,204, unless the key changes again first',

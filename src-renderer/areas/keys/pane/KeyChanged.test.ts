@@ -35,6 +35,14 @@ it.each<[string, KeyState, RegExp]>([
   expect(mount(KeyChanged, { props }).text().trim()).toMatch(text);
 });
 
+it('a change is not said to prove that an earlier save wrote nothing', () => {
+  const draft = typed(key, base, 'text', 'mine');
+  const props = { state: there('12'), draft, outdated: true, endedLease: null, readOnly: false };
+  const text = mount(KeyChanged, { props }).text();
+  expect(text).toContain('Your edit is based on revision 9, and has not overwritten that change.');
+  expect(text).not.toContain('Nothing');
+});
+
 it('a lease that has ended is not given as the only cause of a deletion', () => {
   const props = { state: absent('12'), draft: null, outdated: false, endedLease: '694d', readOnly: false };
   expect(mount(KeyChanged, { props }).text()).toContain('It was deleted, or expired with its lease 694d');

@@ -187,7 +187,7 @@ it('a refused save is reported when the folder has become too large for YAML', a
   writeSubtree.mockResolvedValue({ saved: false });
   const edit = await reviewed('a: mine\n');
   if (edit.review.value) await edit.save(edit.review.value, { context: {} });
-  expect(edit.notice.value).toMatch(/^Nothing was saved.* Choose a smaller one\.$/);
+  expect(edit.notice.value).toMatch(/^This attempt saved nothing.* Choose a smaller one\.$/);
 });
 
 it('the review names the keys whose JSON the edit breaks', async () => {

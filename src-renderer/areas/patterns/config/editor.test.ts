@@ -113,7 +113,7 @@ describe('while a save waits for a leader', () => {
     page.stop();
     answer({ kind: 'conflict' });
     await saving;
-    expect(toasts.value.at(-1)?.text).toContain('Nothing was saved');
+    expect(toasts.value.at(-1)?.text).toContain('This attempt saved nothing');
   });
 });
 

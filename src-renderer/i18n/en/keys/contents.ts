@@ -72,10 +72,10 @@ export default {
     title: 'Copy value to key',
     text: 'Writes exactly the stored bytes: {size}, as of revision {revision}.',
     key: 'To key',
-    exists: 'This key already exists. Nothing was written.',
+    exists: 'This key already exists, and was not overwritten.',
     existsText:
       'Its value is {size} and was modified at revision {revision}. Overwriting keeps its lease, if it has one.',
-    gone: 'The key was deleted in the meantime. Nothing was written.',
+    gone: 'The key was deleted in the meantime, so this attempt wrote nothing.',
     submit: 'Copy',
     overwrite: 'Overwrite it',
     done: 'Value copied to {key}',

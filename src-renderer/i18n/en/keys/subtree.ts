@@ -20,7 +20,7 @@ export default {
   },
   tooMany: 'This changes {n} keys, and one transaction takes {limit}. Save it in smaller steps.',
   counts: '{created} to create, {changed} to change, {deleted} to delete, in one transaction.',
-  conflict: 'Nothing was saved, because keys changed meanwhile.',
+  conflict: 'This attempt saved nothing, because keys changed meanwhile.',
   changed: 'Keys have changed since you began this edit.',
   compared: 'Your edit is now compared with what they hold.',
   leasedGone:
