@@ -208,7 +208,9 @@ function disarm(): void {
       :title="t('members.alarm.noSpace', { members: namesOf(noSpace) }, noSpace.length)"
       :text="noSpaceText"
     >
-      <ol class="mt-1.5 flex flex-col gap-1.5">
+      <ol
+        class="-mx-1 mt-0.5 flex max-h-[calc(var(--window-height)*0.3)] flex-col gap-1.5 overflow-y-auto p-1"
+      >
         <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">
           <UiButton size="sm" :busy="busy('compact')" @click="asksToCompact = true">
             {{ t('members.alarm.compact') }}
