@@ -77,7 +77,7 @@ const isDone = computed(() => isRecovered(failed.value));
 async function look(): Promise<void> {
   const { signal } = reading;
   failed.value = null;
-  const outcome = await clusters.lookAtSnapshot(cluster.id, file.value, signal);
+  const outcome = await clusters.lookAtSnapshot(cluster.id, file.value.trim(), signal);
   if (signal.aborted) return;
   found.value = outcome.ok ? outcome.value : null;
   if (!outcome.ok) failed.value = outcome.error;
@@ -89,7 +89,7 @@ function choose(database: string): void {
 async function confirm(): Promise<void> {
   if (!found.value) return;
   failed.value = null;
-  const outcome = await clusters.restore(cluster.id, file.value, found.value.fingerprint);
+  const outcome = await clusters.restore(cluster.id, file.value.trim(), found.value.fingerprint);
   if (!outcome.ok) failed.value = outcome.error;
   if (failureOf(failed.value)?.code === 'SNAPSHOT_CHANGED') found.value = null;
   if (failed.value === null) open.value = false;

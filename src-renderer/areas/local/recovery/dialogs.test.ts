@@ -317,9 +317,10 @@ it.each([
   fakeEngine.local.databases.mockResolvedValue([]);
   const props = { open: true, cluster: sampleCluster([killed]), revision: null };
   const dialog = mount(RestoreSnapshot, { props, global: { stubs: { UiDialog } } });
-  await dialog.get('input').setValue('snapshot.db');
+  await dialog.get('input').setValue(' snapshot.db ');
   await dialog.get('form').trigger('submit');
   await flushPromises();
+  expect(fakeEngine.local.lookAtSnapshot.mock.lastCall?.[0]).toMatchObject({ file: 'snapshot.db' });
   expect(dialog.text()).toContain('1 key at revision 5');
   expect(dialog.text().includes('can double during the restore')).toBe(warns);
 });
