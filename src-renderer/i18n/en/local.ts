@@ -233,6 +233,7 @@ export default {
     create: 'The cluster could not be created',
     start: 'The cluster could not be started',
     stop: 'The cluster could not be stopped',
+    keepRunning: 'The change to “Keep running” is not complete',
     startRest: 'Not all nodes could be started',
   },
   failedOn: {

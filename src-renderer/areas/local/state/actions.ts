@@ -75,7 +75,11 @@ export function actions({ busy, act, run, select }: Runner) {
       }),
     stopUnreadable: (folder: string) => run(`stop ${folder}`, () => engine.local.stopUnreadable({ folder })),
     setKeepRunning: (cluster: string, keep: boolean) =>
-      run(`keep ${cluster}`, () => engine.local.setKeepRunning({ cluster, keep })),
+      run(
+        `keep ${cluster}`,
+        () => engine.local.setKeepRunning({ cluster, keep }),
+        t('local.failed.keepRunning'),
+      ),
     openFolder: (cluster: string, node: string | null) =>
       run(`folder ${cluster}`, () => engine.local.openFolder({ cluster, node })),
     /** Runs one action on one node. */
