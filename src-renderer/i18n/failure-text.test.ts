@@ -189,6 +189,13 @@ test.each(['', '0'])('a call that named no revision ("%s") is not told to choose
   expect(failureText({ code: 'REVISION_FUTURE', data: { revision } }).what).toBe(compacted.what);
 });
 
+test('a tool that cannot restore is named with the version that is needed', () => {
+  const data = { path: '/bin/etcdctl', version: '3.5.30', reason: { kind: 'no-restore' } } as const;
+  const { what, next } = failureText({ code: 'RESTORE_TOOL_UNUSABLE', data });
+  expect(what).toMatch(/^Quorate needs \/bin\/etcdctl to restore data, but cannot use it: it has no command/);
+  expect(next).toContain('from etcd 3.5.30');
+});
+
 test('a missing leader is told in a whole sentence when no endpoint is named', () => {
   const { what } = failureText({ code: 'NO_LEADER', data: { endpoint: '' } });
   expect(what).toMatch(/^The members that answer have no working leader/);

@@ -11,7 +11,8 @@ import { type Named, t } from './text';
 /** Why it failed, for the codes that have a reason of their own; null for the others. A clause, without a full stop. */
 export function reasonText(failure: FailureValue): string | null {
   if (failure.code === 'BAD_INPUT') return inputText(failure.data.reason);
-  if (failure.code === 'ETCD_UNUSABLE') return binaryText(failure.data.reason);
+  if (failure.code === 'ETCD_UNUSABLE' || failure.code === 'RESTORE_TOOL_UNUSABLE')
+    return binaryText(failure.data.reason);
   if (failure.code === 'SNAPSHOT_UNUSABLE') return failure.data.reason && binaryText(failure.data.reason);
   if (failure.code === 'DOWNLOAD_FAILED') return downloadText(failure.data.reason);
   if (failure.code === 'ARCHIVE_UNUSABLE') return archiveText(failure.data.reason);

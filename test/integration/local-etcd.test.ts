@@ -18,6 +18,7 @@ import {
   startedCluster,
 } from '../support/local-clusters';
 import { forTest } from '../support/for-test';
+import { etcdctlAt } from '../support/etcd/etcdctl';
 
 /** Each etcd that does not report the version of its data, with the next minor version. */
 const steps = etcdFolders().flatMap((from, at, all) => {
@@ -207,6 +208,9 @@ describe('the etcd of a cluster', () => {
     fixture.versions.set(fixture.binary, next);
     const refusal = { code: 'ETCD_REPLACED', data: { chosen: etcd.version, version: next } };
     await expect(clusters.restartNode(id, 'n1')).rejects.toMatchObject(refusal);
+    const file = join(fixture.folder, 'saved.db');
+    await etcdctlAt(etcd.folder, [nodeOf(clusters, id, 'n1').clientUrl])('snapshot', 'save', file);
+    await expect(clusters.lookAtSnapshot(id, file)).rejects.toMatchObject(refusal);
     await allNodes(clusters, id, 'up');
     await clusters.stop(id);
     await expect(clusters.start(id)).rejects.toMatchObject(refusal);

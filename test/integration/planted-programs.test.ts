@@ -72,8 +72,8 @@ it('an etcd in a folder that is not shared runs, whoever owns it', async () => {
 it('tools that another user has put beside an etcd are not used', async () => {
   giveAway('etcdctl', 'etcdutl');
   expect(await find('etcd')).toMatchObject({ problem: null, etcdctl: null, etcdutl: null });
-  const tool = new SnapshotTool({ path: at('etcd'), executable: at('etcd'), version: '3.6.99' });
-  await expect(tool.raises()).rejects.toMatchObject(PLANTED);
+  const tool = SnapshotTool.beside({ path: at('etcd'), executable: at('etcd'), version: '3.6.99' });
+  await expect(tool).rejects.toMatchObject({ ...PLANTED, code: 'RESTORE_TOOL_UNUSABLE' });
 });
 
 it('a terminal gets no etcdutl that another user has put beside its etcdctl', async () => {

@@ -54,6 +54,7 @@ export class LocalCluster implements Disposable {
     stop: () => this.#runner.stop(),
     start: (node) => this.#runner.start([node]),
     startAlone: (node) => this.#runner.startAlone(node),
+    findEtcd: () => this.#etcd.find(),
     refuseUnstartable: (first) => this.#runner.refuseUnstartable(first),
     refuseData: (minor) => refuseFor(minor, this.#record.etcd.version),
     writerOf: (file) => writerOf(file, this.#around.table),

@@ -47,6 +47,8 @@ export interface Recovered {
   readonly start: (node: LocalNode) => Promise<void>;
   /** Starts a node that forgets the other members. */
   readonly startAlone: (node: LocalNode) => Promise<void>;
+  /** See `ChosenEtcd.find`. */
+  readonly findEtcd: () => Promise<ClusterRecord['etcd']>;
   /** See `Runner.refuseUnstartable`. */
   readonly refuseUnstartable: (first: LocalNode) => Promise<void>;
   /** Throws ETCD_DOWNGRADE or ETCD_STEPWISE for data of that version that the cluster's etcd must not have. */
@@ -75,12 +77,12 @@ export class Recovery {
    * when the version of its data explains that.
    */
   async fromNode(node: LocalNode): Promise<void> {
-    const { during, forgetAnswers, nodes, record, refuseData, startAlone, stop } = this.#cluster;
+    const { during, forgetAnswers, nodes, refuseData, startAlone, stop } = this.#cluster;
     await during('starting', async (signal) => {
       refuseWithoutData(node, nodes());
       await this.#cluster.refuseUnstartable(node);
       if (await hasQuorum(nodes())) throw new Failure('RECOVERY_NOT_NEEDED', {});
-      const tool = new SnapshotTool(record().etcd);
+      const tool = await this.#tool();
       await this.#begin(node, signal, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
         if (node.awaitsData && (await contentsOf(databaseOf(node.dataFolder))).revision <= 1n)
@@ -114,21 +116,21 @@ export class Recovery {
     for (const { folder } of this.#cluster.nodes()) refuseGoneCluster(dirname(folder));
     const fingerprint = await fingerprintOf(file);
     await this.#refuseAtOnce(file);
+    const { raises } = await this.#tool(signal);
     const { revision, minor, ...contents } = await this.#checked(file, signal);
     const { etcd } = this.#cluster.record();
-    const raises = await new SnapshotTool(etcd).raises();
     const isDowngrading = minor !== null && compareMinors(minor, etcd.version) < 0 && goesDownTo(minor, file);
     return { ...contents, fingerprint, revision: String(revision), etcd: minor, raises, isDowngrading };
   }
 
   /**
    * Goes on with a snapshot file, or with the database of a data folder. All later writes are not in the cluster any more.
-   * Throws SNAPSHOT_IN_USE, SNAPSHOT_NEEDS_ROOM, SNAPSHOT_UNUSABLE, SNAPSHOT_OF_OTHER_VERSION, and SNAPSHOT_CHANGED when the file no longer
-   * has the `fingerprint` that `look` gave. Throws CANCELLED when a stop comes before the new data is ready. In all these cases
-   * nothing has changed.
+   * Throws ETCD_REPLACED, RESTORE_TOOL_UNUSABLE, SNAPSHOT_IN_USE, SNAPSHOT_NEEDS_ROOM, SNAPSHOT_UNUSABLE, SNAPSHOT_OF_OTHER_VERSION,
+   * and SNAPSHOT_CHANGED when the file no longer has the `fingerprint` that `look` gave. Throws CANCELLED when a stop comes before
+   * the new data is ready. In all these cases nothing has changed.
    */
   async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
-    const { during, nodes, record, roleOf } = this.#cluster;
+    const { during, nodes, roleOf } = this.#cluster;
     const voters = nodes().filter((node) => roleOf(node) === 'voter');
     // A node that is down may not be able to start.
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
@@ -139,8 +141,9 @@ export class Recovery {
       const seen = { file, fingerprint: fingerprint ?? (await fingerprintOf(file)) };
       const own = snapshotCopyIn(dirname(first.folder));
       const made = await withCopy(seen, own, signal, async () => {
+        const tool = await this.#tool(signal);
         const { revision } = await this.#checked(own, signal);
-        return this.#make(own, revision, first, new SnapshotTool(record().etcd, signal));
+        return this.#make(own, revision, first, tool);
       }).catch((cause: unknown) => {
         throw signal.aborted ? new Failure('CANCELLED', { action: 'restore' }, { cause }) : cause;
       });
@@ -202,6 +205,11 @@ export class Recovery {
     if (contents.revision < 0n || contents.revision > MOST_RESTORED)
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     return contents;
+  }
+
+  /** Throws RESTORE_TOOL_UNUSABLE, or ETCD_REPLACED when the system has put another version in place of the cluster's etcd. */
+  async #tool(signal?: AbortSignal): Promise<SnapshotTool> {
+    return SnapshotTool.beside(await this.#cluster.findEtcd(), signal);
   }
 
   /** Makes the data of a node that begins a new cluster, from a file at `revision`. Returns its folder, which is beside the node's own. */

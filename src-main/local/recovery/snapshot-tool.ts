@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, extname, join } from 'node:path';
+import type { BinaryReason } from '@shared/contract/base/reasons';
 import { compareMinors } from '@shared/etcd/versions';
-import { Failure, isFailure } from '../../base/failure';
+import { Failure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
 import { mayBePlanted } from '../../base/files/owner';
 import { RunError, runProgram } from '../../base/programs/run';
@@ -33,32 +34,50 @@ interface Restored {
   readonly behind: bigint;
 }
 
+/** The tool's file, the version of the etcd that it belongs to, and what ends its runs. */
+interface Program {
+  readonly path: string;
+  readonly version: string;
+  readonly signal: AbortSignal;
+}
+
 /** etcd's own tool that restores snapshot files: etcdutl, or before 3.6 etcdctl. It lies beside the etcd. */
 export class SnapshotTool {
-  readonly #path: string;
-  readonly #version: string;
+  private constructor(
+    private readonly program: Program,
+    /** Whether it can raise the revisions: since 3.6, and in the later patches of 3.4 and 3.5. */
+    readonly raises: boolean,
+  ) {}
 
-  /** `signal` ends the tool. Throws ETCD_UNUSABLE when the tool is missing. */
-  constructor(
+  /**
+   * Finds the tool and runs it once, so that its own faults are never blamed on a snapshot. `signal` ends this run and later ones.
+   * Throws RESTORE_TOOL_UNUSABLE.
+   */
+  static async beside(
     { path, executable, version }: ClusterRecord['etcd'],
-    private readonly signal = new AbortController().signal,
-  ) {
+    signal = new AbortController().signal,
+  ): Promise<SnapshotTool> {
     const name = `${compareMinors(version, '3.6') < 0 ? 'etcdctl' : 'etcdutl'}${extname(path)}`;
     const places = [path, executable].map((each) => join(dirname(each), name));
     const [first = name] = places;
-    const found = places.find((place) => existsSync(place));
-    if (found === undefined) throw new Failure('ETCD_UNUSABLE', { path: first, reason: { kind: 'missing' } });
-    this.#path = found;
-    this.#version = version;
+    const program = { path: places.find((place) => existsSync(place)) ?? first, version, signal };
+    if (!existsSync(program.path)) throw unusable(program, { kind: 'missing' });
+    const help = await run(program, '', 0, '--help').catch((error: unknown) => {
+      throw error instanceof RunError ? unusable(program, error.reason) : error;
+    });
+    // etcdctl 3.6 answers with the help of its other commands.
+    if (!help.includes('--data-dir')) throw unusable(program, { kind: 'no-restore' });
+    return new SnapshotTool(program, help.includes('--bump-revision'));
   }
 
   /**
    * Makes the data of a member that is alone in a new cluster, and returns the revision at which its history begins. `dataFolder` must
-   * not exist. Throws SNAPSHOT_UNUSABLE, DISK_FULL, and ETCD_UNUSABLE for a tool that another user has planted.
+   * not exist. Throws SNAPSHOT_UNUSABLE, DISK_FULL, and RESTORE_TOOL_UNUSABLE for a tool that another user has planted.
    */
   async restore(file: string, { node, token, dataFolder, behind }: Restored): Promise<bigint> {
     const { size } = await onDisk(file, 'read', () => stat(file));
-    await this.#run(
+    await run(
+      this.program,
       file,
       size,
       `--name=${node.name}`,
@@ -67,39 +86,38 @@ export class SnapshotTool {
       `--initial-cluster=${node.name}=${peerUrl(node)}`,
       `--initial-cluster-token=${token}`,
       ...(hasChecksum(size) ? [] : ['--skip-hash-check']),
-      ...((await this.raises()) ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
+      ...(this.raises ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
     ).catch((cause: unknown) => {
-      const isFull = isFailure(cause) && SAYS_DISK_FULL.test(JSON.stringify(cause.data));
-      throw isFull ? new Failure('DISK_FULL', { path: dataFolder }, { cause }) : cause;
+      if (!(cause instanceof RunError)) throw cause;
+      if (SAYS_DISK_FULL.test(cause.message)) throw new Failure('DISK_FULL', { path: dataFolder }, { cause });
+      throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: cause.reason }, { cause });
     });
     const database = databaseOf(dataFolder);
     // A node would dial a member that a crafted file kept, and take its writes. 3.4 neither reads nor clears this list.
-    if (compareMinors(this.#version, '3.5') >= 0 && hasMoreEntries(database, 'members', 1))
+    if (compareMinors(this.program.version, '3.5') >= 0 && hasMoreEntries(database, 'members', 1))
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     return readBolt(database, 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;
   }
+}
 
-  /** Whether it can raise the revisions: since 3.6, and in the later patches of 3.4 and 3.5. */
-  async raises(): Promise<boolean> {
-    return (await this.#run('', 0, '--help')).includes('--bump-revision');
-  }
+/** Runs `snapshot restore` for a file of `size` bytes. Throws as `runProgram`, and RESTORE_TOOL_UNUSABLE for a planted tool. */
+async function run(
+  program: Program,
+  file: string,
+  size: number,
+  ...flags: readonly string[]
+): Promise<string> {
+  const { path, version, signal } = program;
+  if (await mayBePlanted(path)) throw unusable(program, { kind: 'planted' });
+  return runProgram(path, ['snapshot', 'restore', ...flags, '--', file], {
+    environment: { ...nodeEnvironment(process.env, version), ETCDCTL_API: '3' },
+    timeoutMs: LIMIT_MS,
+    signal,
+    isTied: true,
+    memoryBytes: memoryFor(size),
+  });
+}
 
-  async #run(file: string, size: number, ...flags: readonly string[]): Promise<string> {
-    if (await mayBePlanted(this.#path))
-      throw new Failure('ETCD_UNUSABLE', { path: this.#path, reason: { kind: 'planted' } });
-    const environment = { ...nodeEnvironment(process.env, this.#version), ETCDCTL_API: '3' };
-    const options = {
-      environment,
-      timeoutMs: LIMIT_MS,
-      signal: this.signal,
-      isTied: true,
-      memoryBytes: memoryFor(size),
-    };
-    try {
-      return await runProgram(this.#path, ['snapshot', 'restore', ...flags, '--', file], options);
-    } catch (error) {
-      if (!(error instanceof RunError)) throw error;
-      throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: error.reason }, { cause: error });
-    }
-  }
+function unusable({ path, version }: Program, reason: BinaryReason): Failure {
+  return new Failure('RESTORE_TOOL_UNUSABLE', { path, version, reason });
 }

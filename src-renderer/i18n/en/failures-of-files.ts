@@ -41,6 +41,10 @@ export default {
     full: 'Quorate has no room for another schema.',
     'next-full': 'Remove bindings that you no longer need, or use fewer files.',
   },
+  RESTORE_TOOL_UNUSABLE: {
+    what: 'Quorate needs {path} to restore data, but cannot use it: {reason}.',
+    next: 'Put the one from etcd {version} there. Or stop the cluster and choose “Change etcd…” in its menu.',
+  },
   SNAPSHOT_UNUSABLE: {
     what: '{path} is not a snapshot of etcd, or it is damaged.',
     because: 'etcd cannot restore {path}: {reason}.',

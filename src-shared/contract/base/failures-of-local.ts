@@ -119,6 +119,8 @@ export const localFailures = {
   ETCD_UNUSABLE: v.object({ path: v.string(), reason: binaryReason }),
   /** The file is no snapshot of etcd's data, or is damaged; `reason` is how etcd's own tool ended, null when it was not asked. */
   SNAPSHOT_UNUSABLE: v.object({ path: v.string(), reason: v.nullable(binaryReason) }),
+  /** The etcdutl, or before 3.6 the etcdctl, beside the cluster's etcd of that `version`. */
+  RESTORE_TOOL_UNUSABLE: v.object({ path: v.string(), version: v.string(), reason: binaryReason }),
   /** The file is no longer the one that the user confirmed. */
   SNAPSHOT_CHANGED: v.object({ path: v.string() }),
   /** The disk of the cluster's `folder` has no room for the nodes' new databases. */

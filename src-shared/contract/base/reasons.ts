@@ -66,6 +66,8 @@ export const binaryReason = v.variant('kind', [
   v.object({ kind: v.literal('no-program') }),
   /** It prints no version of etcd. */
   v.object({ kind: v.literal('no-version') }),
+  /** It is a tool of etcd, but cannot restore snapshots. */
+  v.object({ kind: v.literal('no-restore') }),
   v.object({ kind: v.literal('cancelled') }),
   v.object({ kind: v.literal('not-within'), seconds: v.number() }),
   /** It ended by `code` or by `signal`; `detail` is the last line that it printed. */

@@ -1,5 +1,5 @@
 import { readdir, readFile, rename, truncate, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { circle, PAGE } from '../../../src-main/local/data/bolt-pages.fixture';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
@@ -62,14 +62,14 @@ describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
     const [checked, other] = [`${file}.checked`, `${file}.other`];
     await writeFile(checked, whole);
     await writeFile(other, Buffer.alloc(whole.length));
-    // The tool is asked this between the check and the restore.
-    const raises = vi.spyOn(SnapshotTool.prototype, 'raises').mockImplementation(async () => {
+    const restore = vi.spyOn(SnapshotTool.prototype, 'restore');
+    restore.mockImplementationOnce(async function (this: SnapshotTool, ...asked) {
       await rename(other, checked);
-      return false;
+      return this.restore(...asked);
     });
-    onTestFinished(() => raises.mockRestore());
+    onTestFinished(() => restore.mockRestore());
     await clusters.restore(id, checked);
-    expect(raises).toHaveBeenCalledOnce();
+    expect(await readdir(dirname(other))).not.toContain(basename(other));
     await allNodes(clusters, id, 'up');
     expect(await readdir(clusters.folderOf(id, null))).not.toContain('restoring.db');
   });

@@ -196,7 +196,7 @@ it.skipIf(process.platform === 'win32')(
     for (const tool of ['etcdctl', 'etcdutl'])
       await script(
         tool,
-        'case "$*" in *--help*) exit;; esac; mkdir "$(echo "$*" | grep -o "/[^ ]*data.unfinished")"; while sleep 1; do :; done',
+        'case "$*" in *--help*) echo --data-dir; exit;; esac; mkdir "$(echo "$*" | grep -o "/[^ ]*data.unfinished")"; while sleep 1; do :; done',
       );
     const restores = async () =>
       (await fixture.processes()).some(({ command }) => JSON.stringify(command).includes('data.unfinished'));
