@@ -119,6 +119,7 @@ function hintOf(view: NodeView): string {
 function withObstacle({ isCutOff, node: { state } }: NodeView, hint: string): string {
   if (state.kind === 'failed' && state.failure.code === 'NODE_PORT_TAKEN')
     return t('local.recovery.node.portTaken', { port: state.failure.data.port, hint });
+  if (state.kind === 'paused') return t('local.recovery.node.paused', { hint });
   return isCutOff ? t('local.recovery.node.cutOff', { hint }) : hint;
 }
 function optionOf(view: NodeView) {

@@ -349,11 +349,11 @@ it.each([
   expect(text.includes('Only v3 keys go into the new cluster')).toBe(warns);
 });
 
-it('says which node is cut off', async () => {
+it('says which node is cut off or paused', async () => {
   const faults = [{ id: 'f', at: up.since, fault: { kind: 'cut-off', node: 'n1' } } as const];
-  const cluster = sampleCluster([up, killed, up], { faults });
+  const cluster = sampleCluster([up, killed, { ...up, kind: 'paused' }], { faults });
   const text = (await recoverDialog(cluster)).text();
-  expect(text.match(/n\dcut off; /g)).toEqual(['n1cut off; ']);
+  expect(text.match(/n\d(cut off|paused); /g)?.sort()).toEqual(['n1cut off; ', 'n3paused; ']);
 });
 
 it('says that a recovery was done in part, although the new cluster has a quorum', async () => {

@@ -53,6 +53,7 @@ export default {
     behind: '{node} has saved fewer entries than {ahead}. Choose {ahead} to keep more writes.',
     copy: 'You copied the data of {node} at {at}. That copy may have more writes. To use it, choose “Restore a snapshot…” in the cluster’s menu.',
     cutOff: 'cut off; {hint}',
+    paused: 'paused; {hint}',
     learner: 'learner; {hint}',
     becomesVoter:
       '{node} is a learner. The recovery makes it the only voter. | {node} is a learner. The recovery makes it a voter, so the cluster will have {n} voters.',
