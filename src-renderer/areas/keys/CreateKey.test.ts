@@ -332,6 +332,22 @@ describe('the form of a new key', () => {
     );
   });
 
+  it.each([
+    [null, 'v2'],
+    ['mine', 'mine'],
+  ])('a kept copy whose value was edited to %s has “%s” after its original changed', async (edit, shown) => {
+    const { wrapper, field, value, typed } = show();
+    const key = bytes('/app/ada');
+    await wrapper.setProps({ open: false });
+    await wrapper.setProps({ open: true, copied: { key, value: bytes('v1') } });
+    await flushPromises();
+    await field('Key').setValue('/app/alan');
+    if (edit) await value().setValue(edit);
+    await wrapper.setProps({ open: false });
+    await wrapper.setProps({ open: true, copied: { key, value: bytes('v2') } });
+    expect(typed()).toEqual(['/app/alan', shown, '']);
+  });
+
   it('keeps separate input for each connection', async () => {
     await show().field('Key').setValue('/app/here');
     const other = mount(CreateKey, {

@@ -23,6 +23,7 @@ import {
   copyNameOf,
   type CreateField,
   fieldOfFailure,
+  followOriginal,
   formNameOf,
   isTyped,
   readLease,
@@ -117,6 +118,7 @@ watch(
     formName.value = copied ? copyNameOf(connection, copied.key) : formNameOf(connection, prefix, withLease);
     start.value = startOf(prefix, copied, withLease);
     input.value = forms.of(formName.value);
+    followOriginal(input.value, start.value, copied?.value);
     isBack.value = isTyped(input.value, start.value);
     if (!isBack.value) begin();
   },
@@ -124,7 +126,7 @@ watch(
 );
 function begin(): void {
   const { key, value: first, lease: id } = start.value;
-  Object.assign(input.value, { key, value: first, lease: id });
+  Object.assign(input.value, { key, value: first, lease: id, original: copied?.value });
 }
 function clear(): void {
   forms.clear(formName.value);

@@ -1,4 +1,4 @@
-import { toText } from '@shared/bytes';
+import { bytesEqual, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
 import type { FailureCode } from '@shared/contract/base/failures';
@@ -17,6 +17,8 @@ export interface CreateInput {
   /** As a draft of a key that does not exist. */
   value: Draft | null;
   lease: string;
+  /** For a copy, the value that it began with. */
+  original?: Uint8Array | undefined;
   /** Set while it is being written. The dialog that sent it may be gone by now. */
   sender?: Sender | undefined;
 }
@@ -75,6 +77,18 @@ function startOfNames(connection: ConnectionRef): string {
 /** Whether something would be lost with the form. */
 export function hasInput({ value }: CreateInput): boolean {
   return value !== null && value.text !== '';
+}
+
+/** Gives a kept copy the value that its original has now, unless the user has edited that value or has sent it. */
+export function followOriginal(
+  input: CreateInput,
+  { value }: CreateStart,
+  now: Uint8Array | undefined,
+): void {
+  const [kept, { original, sender }] = [input.value?.bytes, input];
+  if (!now || !kept || !original || sender || !bytesEqual(kept, original) || bytesEqual(now, original))
+    return;
+  Object.assign(input, { value, original: now });
 }
 
 /** Whether the user typed anything into a form that began like that. */
