@@ -21,6 +21,14 @@ describe('extra flags for another etcd', () => {
     expect(changes).toEqual([{ from: '--enable-v2=false', to: null }]);
   });
 
+  it.each([
+    ['--debug', ['--log-level=debug']],
+    ['--debug=true', ['--log-level=debug']],
+    ['--debug=false', []],
+  ])('have a log level in place of %s', (debug, now) => {
+    expect(flagsFor([debug], '3.5.30').flags).toEqual(now);
+  });
+
   it('lose a value that it refuses', () => {
     const phases = ['not-yet', 'write-only', 'write-only-skip-check'].map(
       (phase) => `--v2-deprecation=${phase}`,

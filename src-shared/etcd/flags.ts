@@ -4,10 +4,11 @@ import { compareMinors } from './versions';
 export interface DroppedFlag {
   /** The minor version that refuses it. */
   readonly since: string;
-  /** Another flag, or a feature gate; null when nothing does. */
+  /** Another flag, a feature gate, or the whole flag that a switch stands for; null when nothing does. */
   readonly now:
     | { readonly kind: 'flag'; readonly name: string }
     | { readonly kind: 'gate'; readonly gate: string }
+    | { readonly kind: 'setting'; readonly flag: string }
     | null;
 }
 
@@ -38,7 +39,7 @@ const NO_LONGER_EXPERIMENTAL = [
 
 /** The flags that etcd 3.5, 3.6 and 3.7 dropped, by their names. */
 export const droppedFlags: ReadonlyMap<string, DroppedFlag> = new Map([
-  ['debug', gone('3.5')],
+  ['debug', { since: '3.5', now: { kind: 'setting', flag: '--log-level=debug' } }],
   ['experimental-backend-bbolt-freelist-type', flag('3.5', 'backend-bbolt-freelist-type')],
   ['enable-v2', gone('3.6')],
   ['experimental-enable-v2v3', gone('3.6')],
@@ -95,7 +96,12 @@ export function flagsFor(
 
 /** Whether these flags switch on the v2 API, whose keys are neither in the database nor in a snapshot. */
 export function enablesV2(flags: readonly string[]): boolean {
-  return flags.some((flag) => /^--?enable-v2(=(1|t|true))?$/i.test(flag));
+  return flags.map(parts).some(({ name, value }) => name === 'enable-v2' && isTrue(value));
+}
+
+/** Whether Go reads the value of a switch as true. */
+function isTrue(value: string | null): boolean {
+  return /^(1|t|true)$/i.test(value ?? 'true');
 }
 
 /** A flag for a version that may have dropped it. */
@@ -106,6 +112,7 @@ function forNewer(text: string, version: string): string | null {
   if (!dropped || compareMinors(version, dropped.since) < 0) return text;
   const { now } = dropped;
   if (now === null) return null;
+  if (now.kind === 'setting') return isTrue(value) ? now.flag : null;
   return now.kind === 'gate' ? written(GATES, `${now.gate}=${value ?? 'true'}`) : written(now.name, value);
 }
 

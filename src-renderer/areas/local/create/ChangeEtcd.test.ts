@@ -188,7 +188,7 @@ describe('the dialog that changes the etcd of a cluster', () => {
     await wrapper.get('select').setValue(newer.path);
     expect(wrapper.findAll('li').map((each) => each.text())).toEqual([
       '--experimental-compaction-batch-limit=500 becomes --compaction-batch-limit=500',
-      '--enable-v2=false is removed: nothing replaces it',
+      '--enable-v2=false is removed, because this version refuses it',
     ]);
   });
 

@@ -79,7 +79,7 @@ export default {
     flagsBack:
       'Going back to etcd {version} also restores the flags that it ran with. Any later changes to the flags are lost.',
     flagTo: '{from} becomes {to}',
-    flagGone: '{from} is removed: nothing replaces it',
+    flagGone: '{from} is removed, because this version refuses it',
     notYet: 'Start all nodes of {name} to finish the change to etcd {version}',
     outside:
       'Members outside Quorate must run etcd {version} too before the change can finish. Update them, or remove them with “etcdctl member remove”.',
