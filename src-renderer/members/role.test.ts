@@ -110,6 +110,7 @@ it('a leader at the only endpoint of a connection is said to be the only member 
   expect(endpointHintOf('leader', 1, 3)).toBe('leaderOnlyEndpoint');
   expect(endpointHintOf('leader', 1, null)).toBe('leaderOnlyEndpoint');
   expect(endpointHintOf('leader', 1, 1)).toBe('leaderAlone');
+  expect(endpointHintOf('leader', 2, 1)).toBe('leaderAlone');
   expect(endpointHintOf('leader', 3, 3)).toBe('leader');
   expect(endpointHintOf('follower', 1, 3)).toBe('follower');
 });

@@ -115,8 +115,8 @@ export function endpointHintOf(
   endpoints: number,
   members: number | null,
 ): NodeRole | 'leaderAlone' | 'leaderOnlyEndpoint' {
-  if (role !== 'leader' || endpoints !== 1) return role;
-  return members === 1 ? 'leaderAlone' : 'leaderOnlyEndpoint';
+  if (members === 1) return roleHintOf(role, members);
+  return role === 'leader' && endpoints === 1 ? 'leaderOnlyEndpoint' : role;
 }
 
 /** What a member with this role does, in a cluster of so many members: the part of the key below `members.roleHint`. */
