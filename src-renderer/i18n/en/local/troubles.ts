@@ -90,7 +90,7 @@ export default {
   },
   'no-leader': {
     what: 'It knows of no leader, so it cannot write or read reliably.',
-    next: 'With a quorum up, the nodes elect one on their own: start or resume the others, or heal its links.',
+    next: 'With a quorum up, the nodes elect one on their own. Start or resume any that are down, and heal any cut links. If there are none, the nodes may still be starting, so check their logs.',
   },
   'alarm-nospace': {
     what: 'The cluster refuses writes, because a database reached its quota (alarm NOSPACE).',
