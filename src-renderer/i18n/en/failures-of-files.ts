@@ -51,7 +51,7 @@ export default {
     next: 'Unpack the file if it is compressed, or choose another one. The cluster was left as it was.',
   },
   SNAPSHOT_OF_OTHER_VERSION: {
-    what: '{path} is a snapshot of etcd {written}, which this cluster’s etcd {version} cannot restore.',
+    what: '{path} is a snapshot of etcd {written}, and this cluster has etcd {version}. Quorate restores a snapshot only into its own minor version or the next one, as with an update.',
     next: 'Create a cluster with etcd {written} and restore the snapshot there. “Change etcd…” can then update that cluster, one minor version at a time.',
   },
   SNAPSHOT_NEEDS_ROOM: {
