@@ -196,6 +196,11 @@ test('a tool that cannot restore is named with the version that is needed', () =
   expect(next).toContain('from etcd 3.5.30');
 });
 
+test('a connection that takes too long may be due to the link', () => {
+  const data = { endpoint: 'http://a:2379', reason: { kind: 'not-within', ms: 1090 } } as const;
+  expect(failureText({ code: 'ENDPOINT_UNREACHABLE', data }).next).toContain('may be slow');
+});
+
 test('a missing leader is told in a whole sentence when no endpoint is named', () => {
   const { what } = failureText({ code: 'NO_LEADER', data: { endpoint: '' } });
   expect(what).toMatch(/^The members that answer have no working leader/);

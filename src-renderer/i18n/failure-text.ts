@@ -162,6 +162,7 @@ function canStepBack({ version, written }: { readonly version: string; readonly 
 /** What to do about an endpoint that cannot be reached. */
 function nextOf({ kind }: ConnectionReason): TextKey {
   if (kind === 'not-running') return 'failures.ENDPOINT_UNREACHABLE.nextNotRunning';
+  if (kind === 'not-within') return 'failures.ENDPOINT_UNREACHABLE.nextSlow';
   const isNameUnknown = kind === 'host-not-found' || kind === 'host-not-found-now';
   return isNameUnknown ? 'failures.ENDPOINT_UNREACHABLE.nextNotFound' : 'failures.ENDPOINT_UNREACHABLE.next';
 }

@@ -144,6 +144,7 @@ export default {
     what: '{endpoint} cannot be reached: {reason}.',
     notRunning: '{endpoint} is not running.',
     next: 'Is the member running? If not, check its log.',
+    nextSlow: 'The member may be down, or the link to it may be slow. If this lasts, check both.',
     nextNotFound: 'Check the spelling of the host name, and this machine’s DNS.',
     nextNotRunning: 'Start the node to see its status.',
   },
