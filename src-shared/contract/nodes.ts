@@ -57,8 +57,8 @@ const reason = v.object({ trouble, detail: v.string() });
 const isDataGone = v.optional(v.literal(true));
 
 export const nodeState = v.variant('kind', [
-  /** Not running: stopped by the app, or never started. */
-  v.object({ kind: v.literal('stopped'), isDataGone }),
+  /** Not running: stopped by the app, or never started. `wasRestarting`: an earlier app was killed in the middle of its restart. */
+  v.object({ kind: v.literal('stopped'), isDataGone, wasRestarting: v.optional(v.literal(true)) }),
   v.object({ kind: v.literal('starting'), pid, since: at }),
   v.object({ kind: v.literal('up'), pid, since: at }),
   /** The process lives, but its member does not serve as it should. `failure` says why a member does not answer. */

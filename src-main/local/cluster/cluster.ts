@@ -356,8 +356,10 @@ export class LocalCluster implements Disposable {
       // A node that cannot start again must not end: it may still hold the last copy of its data.
       await joinedCluster(node, this.nodes);
       if (node.lives) await this.#etcd.usable();
-      if (node.lives) await this.#runner.stopOne(node);
-      await this.#runner.start([node]);
+      await node.notes.whileRestarting(async () => {
+        if (node.lives) await this.#runner.stopOne(node);
+        await this.#runner.start([node]);
+      });
     });
   }
 

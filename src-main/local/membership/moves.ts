@@ -36,10 +36,13 @@ export class Moves {
     const { during, start, stop } = this.#cluster;
     await during(node.name, 'restarting', async () => {
       await this.refuse(node, clientPort);
-      const ran = node.lives;
-      if (ran) await stop(node);
-      node.notes.moveTo(clientPort);
-      if (ran) await start(node);
+      if (!node.lives) node.notes.moveTo(clientPort);
+      else
+        await node.notes.whileRestarting(async () => {
+          await stop(node);
+          node.notes.moveTo(clientPort);
+          await start(node);
+        });
     });
   }
 

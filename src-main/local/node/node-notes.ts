@@ -71,6 +71,16 @@ export class NodeNotes {
     this.#ended = ended;
   }
 
+  /** Runs `work`, which stops and starts the node. The stop saves a note that tells the next app why the node may be down. */
+  async whileRestarting(work: () => Promise<void>): Promise<void> {
+    this.change({ restarting: true });
+    try {
+      await work();
+    } finally {
+      if (this.#record.restarting) this.save({ restarting: undefined });
+    }
+  }
+
   /** Notes that it has data, once it has; says whether that is new. */
   noteData(): boolean {
     if (this.#record.hasData || missingData(this.#node.dataFolder) !== null) return false;

@@ -10,7 +10,7 @@ import { Links } from '../links/links';
 import { LocalCluster } from '../cluster/cluster';
 import type { ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
-import type { ClusterRecord, NodeFate } from '../record/record';
+import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
 
 let folder: string;
 let child: ChildProcess;
@@ -45,7 +45,11 @@ function clusterThatStays(): LocalCluster {
   return cluster;
 }
 
-function clusterWith(fate: NodeFate, written: (record: ClusterRecord) => unknown): LocalCluster {
+function clusterWith(
+  fate: NodeFate,
+  written: (record: ClusterRecord) => unknown,
+  more: Partial<NodeRecord> = {},
+): LocalCluster {
   const table: ProcessTable = {
     intervalMs: 10,
     list: () => Promise.resolve([entry]),
@@ -59,7 +63,7 @@ function clusterWith(fate: NodeFate, written: (record: ClusterRecord) => unknown
       etcd: { path: process.execPath, version: '3.6.14', executable: process.execPath },
       tuning: defaultTuning,
       keepRunning: false,
-      nodes: [{ name: 'n1', clientPort: 1, peerPort: 2, fate, logOffset: 0 }],
+      nodes: [{ name: 'n1', clientPort: 1, peerPort: 2, fate, logOffset: 0, ...more }],
     },
     {
       folder,
@@ -149,6 +153,23 @@ it('a node that was being stopped when the app was killed is stopped for the nex
   expect(living.state.value.nodes[0]?.state).toMatchObject({ kind: 'stopping', pid: entry.pid });
   await vi.advanceTimersByTimeAsync(15_000);
   await Promise.all([closed, gone.dispose(), living.dispose()]);
+});
+
+it('a node that was being restarted when the app was killed says so in the next app', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const saved: NodeRecord[] = [];
+  const killed = clusterWith({ kind: 'running' }, ({ nodes }) => saved.push(...nodes));
+  killed.adopt([entry]);
+  const failed = expect(killed.restartNode('n1')).rejects.toMatchObject({ code: 'NODE_NOT_ENDED' });
+  await vi.waitFor(() => expect(saved.at(-1)?.fate).toHaveProperty('stopping'));
+
+  const next = clusterWith({ kind: 'running' }, () => undefined, saved.at(-1));
+  next.adopt([]);
+  expect(next.state.value.nodes[0]?.state).toEqual({ kind: 'stopped', wasRestarting: true });
+  await vi.advanceTimersByTimeAsync(15_000);
+  await failed;
+  expect(saved.at(-1)?.restarting).toBeUndefined();
+  await Promise.all([killed.dispose(), next.dispose()]);
 });
 
 it('a cluster whose stop the next app completes is stopping until then, so that no start leaves a node out', async () => {

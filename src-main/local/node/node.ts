@@ -117,8 +117,10 @@ export class LocalNode {
 
   /** `isAside`: whether a recovery has moved the data of the nodes aside. */
   snapshot(busy: boolean, isAside = false): ClusterNode {
-    const { clientPort, peerPort, hasData } = this.record;
-    const state = this.#state();
+    const { clientPort, peerPort, hasData, restarting } = this.record;
+    const now = this.#state();
+    const state: NodeState =
+      now.kind === 'stopped' && restarting && !busy ? { ...now, wasRestarting: true } : now;
     const isAtRest = !('pid' in state) && !busy && !isAside;
     const isDataGone = isAtRest && hasData && isDeleted(this.dataFolder);
     return {
@@ -155,6 +157,7 @@ export class LocalNode {
       listensAt: listensAt ?? undefined,
       hasPeerTls: typeof listensAt === 'number' || undefined,
       runs: undefined,
+      restarting: undefined,
       pausedSince: undefined,
       diskFails: undefined,
       opened: undefined,

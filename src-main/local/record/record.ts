@@ -44,6 +44,8 @@ const nodeRecord = v.object({
   logOffset: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   /** The user has made the disk of its process fail. */
   diskFails: v.optional(v.literal(true)),
+  /** Set from the stop of a restart until its start. The next app finds it only if this one was killed in between. */
+  restarting: v.optional(v.literal(true)),
   /** When its process was paused; missing while it is not. */
   pausedSince: v.optional(at),
   /** The files that this process served with; see `DataPresence`. */

@@ -261,6 +261,8 @@ export default {
     lastLines: 'Last lines of its log',
     what: {
       stopped: 'The node is stopped, and its data is kept.',
+      restartCutShort:
+        'Quorate crashed or was killed while it restarted this node, so the node is still stopped. Its data is kept.',
       stoppedDataGone: 'The node is stopped. Its data is missing, so it cannot start.',
       joining: 'It joins the cluster as a new member, and gets its data from the others.',
       notJoined: 'The node is stopped, and has not finished joining the cluster.',

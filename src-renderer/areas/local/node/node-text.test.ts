@@ -25,6 +25,11 @@ const states: readonly NodeState[] = [
 ];
 
 describe('the account of a node', () => {
+  it('tells a restart that was cut short from a stop', () => {
+    const { what } = accountOf({ kind: 'stopped', wasRestarting: true }, 3);
+    expect(t(what.key)).toContain('while it restarted this node');
+  });
+
   it.each(states.map((state) => [state.kind, state] as const))('has words for %s', (_kind, state) => {
     const { what, next } = accountOf(state, 3);
     expect(t(what.key, what.named)).not.toMatch(/\{|undefined/);

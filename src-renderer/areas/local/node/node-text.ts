@@ -39,7 +39,11 @@ export function accountOf(state: NodeState, size: number, joins: 'now' | 'later'
       if (joins === 'now') return { ...plain, what: what('joining') };
       return joins === 'later'
         ? { ...plain, what: what('notJoined'), next: next('notJoined') }
-        : { ...plain, what: what('stopped'), next: next('stopped') };
+        : {
+            ...plain,
+            what: what(state.wasRestarting ? 'restartCutShort' : 'stopped'),
+            next: next('stopped'),
+          };
     case 'paused':
       return { ...plain, what: what('paused', { at: formatClock(state.since) }), next: next('paused') };
     case 'starting':
