@@ -41,9 +41,19 @@ it('nobody waits for a node to join once the only voter has ended', async () => 
   expect(failed).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ code: 'NODE_NOT_JOINED' }));
 });
 
+it('a new node is not started when too few voters could start to take it in', async () => {
+  const n1 = { ...nodeOf('n1', null), serves: false };
+  const n2 = { ...nodeOf('n2', null, true), serves: false };
+  const gone = new Error('n1 has no data');
+  const start = vi.fn(() => Promise.reject(gone));
+  await expect(startAll(asNodes(n1, n2, nodeOf('n3', 'voter')), start)).rejects.toBe(gone);
+  expect(start).toHaveBeenCalledExactlyOnceWith([n1, n2]);
+});
+
 it('a node that stays a learner joins after the voters', async () => {
   const nodes = asNodes(nodeOf('n1', 'learner'), nodeOf('n2', 'voter'), nodeOf('n3', 'voter'));
   const started: string[] = [];
-  await joinInTurn(nodes, nodes, ({ name }) => Promise.resolve(void started.push(name)));
+  const all = [...nodes, ...asNodes(nodeOf('n4', null, true))];
+  await joinInTurn(nodes, all, ({ name }) => Promise.resolve(void started.push(name)));
   expect(started).toEqual(['n2', 'n3', 'n1']);
 });

@@ -25,6 +25,8 @@ export async function joinInTurn(
   const stays = ({ record }: LocalNode) => record.joins === 'learner';
   for (const node of nodes.toSorted((one, other) => Number(stays(one)) - Number(stays(other)))) {
     if (signal?.aborted) break;
+    // Its start would wait for a leader for seconds, and keep a recovery from running meanwhile.
+    if (lacksQuorum(all)) throw taken ?? new Failure('NODE_NOT_JOINED', { node: node.name });
     try {
       await start(node);
     } catch (error) {
