@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { lastingFault, linkFault, strandedBy } from './links';
 import { DEFAULT_QUOTA } from './members';
-import { at, type ClusterNode, clusterNode, pid, votersOf, withoutRemoved } from './nodes';
+import { at, type ClusterNode, clusterNode, pid, voterNodes, withoutRemoved } from './nodes';
 
 /** Nodes of a cluster, at most: etcd advises seven. */
 export const MOST_NODES = 9;
@@ -338,7 +338,7 @@ export function strandedNodes({ faults, nodes }: Cluster, leader: string | null)
   if (faults.length === 0) return [];
   const members = withoutRemoved(nodes);
   const names = members.map(({ name }) => name);
-  const voters = votersOf(nodes).map(({ name }) => name);
+  const voters = voterNodes(nodes).map(({ name }) => name);
   const stranded = strandedBy(
     faults.map(({ fault }) => fault),
     { names, voters },

@@ -110,7 +110,7 @@ export function withoutRemoved<N extends { readonly isRemoved?: boolean | undefi
 }
 
 /** The nodes that have a vote, as far as their records know. Removed nodes count when no others are left. */
-export function votersOf(nodes: readonly ClusterNode[]): ClusterNode[] {
+export function voterNodes(nodes: readonly ClusterNode[]): ClusterNode[] {
   return withoutRemoved(nodes).filter(({ isLearner, joins }) => !isLearner && joins === null);
 }
 

@@ -1,4 +1,4 @@
-import { type ClusterNode, votersOf } from '../contract/nodes';
+import { type ClusterNode, voterNodes } from '../contract/nodes';
 import { quorumOf } from '../etcd/quorum';
 import { holdsData, isLosingData } from './running';
 
@@ -10,7 +10,7 @@ export function losingNodes(nodes: readonly ClusterNode[]): string[] {
 /** What keeps the keys of those nodes. */
 export function remedyOf(nodes: readonly ClusterNode[]): 'replace' | 'recover' | 'save' {
   const intact = nodes.filter((node) => !node.isRemoved && !isLosingData(node.state) && holdsData(node));
-  const voters = votersOf(nodes);
+  const voters = voterNodes(nodes);
   // A replacement first removes its member, which takes a quorum of the others.
   if (voters.filter((node) => intact.includes(node)).length >= quorumOf(voters.length - 1)) return 'replace';
   return intact.length > 0 ? 'recover' : 'save';

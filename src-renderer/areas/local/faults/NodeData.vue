@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Copy, HardDrive, History, Trash2 } from '@lucide/vue';
 import type { Cluster } from '@shared/contract/local';
-import { type ClusterNode, votersOf, withoutRemoved } from '@shared/contract/nodes';
+import { type ClusterNode, voterNodes, withoutRemoved } from '@shared/contract/nodes';
 import { quorumOf } from '@shared/etcd/quorum';
 import { holdsData, isAlive } from '@shared/local/running';
 import { computed, shallowRef, watch } from 'vue';
@@ -27,7 +27,7 @@ const isLastCopy = computed(() =>
 /** An acknowledged write may be on just a quorum of voters, so it can be lost once that many have lost their data. */
 const loss = computed(() => {
   if (isLastCopy.value) return 'loseLast';
-  const voters = votersOf(cluster.nodes);
+  const voters = voterNodes(cluster.nodes);
   const without = voters.filter((each) => each.name === node.name || !holdsData(each));
   return without.length >= quorumOf(voters.length) ? 'loseQuorum' : 'lose';
 });
