@@ -84,6 +84,13 @@ describe('the nodes of a cluster', () => {
     expect(quorumOfNodes(nodes, null)).toMatchObject({ voters: 2, up: 2, spare: 0 });
   });
 
+  it('count a node that has answered as a voter since the last member list', () => {
+    const list = sampleList('n1', 'n2').map((member, at) => ({ ...member, isLearner: at === 1 }));
+    const members = { ...sampleMembers([0, 1].map((index) => sampleRow(index))), list };
+    const views = viewNodes(sampleCluster([killed, up]), members);
+    expect(quorumOfNodes(views, members)).toMatchObject({ voters: 2, needed: 2 });
+  });
+
   it('keep their learner when authentication has hidden every status, and only assume their voters', () => {
     const members = {
       ...sampleMembers([0, 1, 2].map((index) => sampleRow(index, asksForUser))),

@@ -125,8 +125,13 @@ export function quorumOfNodes(
   // A node that is about to end cannot make up for another failure.
   const all = linked - could.filter(({ node }) => isLosingData(node.state) || node.diskFails).length;
   const listed = votersOf(members);
+  // A member never goes back to being a learner, so a list that says so is from before its promotion.
+  const promoted = voting.filter(({ row }) =>
+    members?.list?.some(({ memberId, isLearner }) => isLearner && memberId === row?.status?.memberId),
+  );
   // Nodes that are still to join are no members yet, also where nobody lists those.
-  const voters = Math.max((listed ?? voting.filter(({ node }) => node.joins === null)).length, up);
+  const known = listed ?? voting.filter(({ node }) => node.joins === null);
+  const voters = Math.max(known.length + promoted.length, up);
   const outside = listed?.filter(({ node }) => node === null) ?? [];
   const others = outside.length;
   const leader = leaderNamed(nodes, members);
