@@ -205,7 +205,7 @@ export class Subject {
     }
   }
 
-  /** Writes the drill's own key. After an unknown outcome it writes again, because a second write does no harm there. */
+  /** Writes the drill's own key. After an unknown outcome or a lost leader it writes again, because a second write does no harm there. */
   async write(value: Uint8Array = new Uint8Array()): Promise<void> {
     for (let tried = 1; ; tried++) {
       try {
@@ -213,7 +213,8 @@ export class Subject {
         return;
       } catch (error) {
         this.#refuseFullDisk();
-        if (asFailure(error).code !== 'OUTCOME_UNKNOWN' || tried === TRIES) throw error;
+        const { code } = asFailure(error);
+        if ((code !== 'OUTCOME_UNKNOWN' && code !== 'NO_LEADER') || tried === TRIES) throw error;
       }
     }
   }

@@ -109,11 +109,13 @@ it('the clean-up ends a node that still runs on a failing disk', async () => {
   expect(kill).toHaveBeenCalledExactlyOnceWith('c', 'n2');
 });
 
-it('a write whose outcome is unknown is repeated, five times at most', async () => {
+it.each([
+  new Failure('OUTCOME_UNKNOWN', { endpoint: '', action: 'Put', because: [] }),
+  new Failure('NO_LEADER', { endpoint: '' }),
+])('a write that fails with $code is repeated, five times at most', async (failure) => {
   const { subject, act } = await healthy();
-  const unknown = new Failure('OUTCOME_UNKNOWN', { endpoint: '', action: 'Put', because: [] });
-  const call = vi.spyOn(subject.client, 'call').mockRejectedValue(unknown);
-  await expect(act({ write: 1 })).rejects.toBe(unknown);
+  const call = vi.spyOn(subject.client, 'call').mockRejectedValue(failure);
+  await expect(act({ write: 1 })).rejects.toBe(failure);
   expect(call).toHaveBeenCalledTimes(5);
 });
 
