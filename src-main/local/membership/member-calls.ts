@@ -135,12 +135,14 @@ export class MemberCalls {
     return this.ask(null, (channel) => memberList(channel)).catch(() => []);
   }
 
-  /** Waits until these nodes serve and name that leader, or until that takes too long. */
+  /** Waits until these nodes serve and name that leader, and the observer shows it, or until that takes too long. */
   async untilFollowing(nodes: readonly LocalNode[], leader: LocalNode): Promise<void> {
-    const follows = (node: LocalNode) =>
-      node.serves && this.row(node)?.status?.leader === this.row(leader)?.status?.memberId;
+    const id = () => this.row(leader)?.status?.memberId;
+    const follows = (node: LocalNode) => node.serves && this.row(node)?.status?.leader === id();
+    const isDone = () =>
+      nodes.every(follows) && this.#cluster.observer().state.value.leader?.memberId === id();
     const until = performance.now() + FOLLOWS_WITHIN_MS;
-    while (!nodes.every(follows) && performance.now() < until) await pause(AGAIN_MS);
+    while (!isDone() && performance.now() < until) await pause(AGAIN_MS);
   }
 
   /** What the observer knows of a node. */
