@@ -88,6 +88,26 @@ it('a long line is not drawn whole when the selection ends in it out of sight, a
   await shows(/^START hello/);
 });
 
+it('the start of a long line shows after a jump from below the text', async () => {
+  await keys.show('small');
+  await keys.show('two long lines');
+  await keys.value.press('Control+Shift+End');
+  await expect.poll(() => keys.value.textContent()).toMatch(/END$/);
+  // While the editor corrects the heights of its gaps, it can scroll past the text for a moment. The margin makes that last.
+  await keys.value.evaluate(async (content) => {
+    const scroller = content.parentElement ?? content;
+    content.style.marginBottom = `${scroller.clientHeight + 50}px`;
+    scroller.scrollTo(0, 1e7);
+    await new Promise<void>((resolve) => {
+      new IntersectionObserver((entries) => {
+        if (entries.some(({ isIntersecting }) => !isIntersecting)) resolve();
+      }).observe(content);
+    });
+  });
+  await keys.page.keyboard.press('Control+Home');
+  await expect.poll(() => keys.value.textContent()).toMatch(/^START hello/);
+});
+
 it('the end of a long line after many short ones shows after a jump, and little else is drawn', async () => {
   // The formatter leaves most of this on one last line.
   const nested = `${'['.repeat(90)}${']'.repeat(90)},`;

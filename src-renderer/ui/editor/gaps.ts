@@ -33,7 +33,11 @@ const afterJumps = ViewPlugin.define(() => ({ top: 0 }), {
   eventObservers: {
     scroll(_, view) {
       const { scrollTop, clientHeight } = view.scrollDOM;
-      if (Math.abs(scrollTop - this.top) > 2 * clientHeight) forgetGaps(view);
+      if (Math.abs(scrollTop - this.top) > 2 * clientHeight) {
+        forgetGaps(view);
+        // CodeMirror does not measure after a scroll that began with the text out of sight.
+        view.requestMeasure();
+      }
       this.top = scrollTop;
     },
   },
