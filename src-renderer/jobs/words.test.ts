@@ -49,7 +49,7 @@ test('a removal says how much of it was done, however it ended', () => {
   const cut = removal({ state: 'failed', endedAt, trouble });
   const title = 'Deleting app/ was cut short. Some of its keys may still be there.';
   expect(titleOf({ ...cut, progress: null })).toBe(title);
-  expect(titleOf(cut)).toBe(`${title} At least 2,000 of 300,000 keys were done by then.`);
+  expect(titleOf(cut)).toBe(`${title} At least 2,000 of 300,000 keys had been done by then.`);
   expect(tookText(cut)).toBe('');
   const data = { endpoint: 'http://a:2379', action: 'Txn', because: [] };
   const unknown = { kind: 'failure', failure: { code: 'OUTCOME_UNKNOWN', data } } satisfies JobTrouble;

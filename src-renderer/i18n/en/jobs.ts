@@ -33,7 +33,7 @@ export default {
     failed: 'Nothing was copied to {target}. Fix the cause, then duplicate the folder again.',
     cancelled: 'Copying to {target} was cancelled. Nothing was copied.',
   },
-  reached: 'At least {progress} were done by then.',
+  reached: 'At least {progress} had been done by then.',
   differentValue: 'It has a different value: {key}. | At least one has a different value: {key}.',
   place: {
     in: 'In {name}',
