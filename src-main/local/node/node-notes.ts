@@ -65,7 +65,7 @@ export class NodeNotes {
     this.noteData();
   }
 
-  /** It counts as stopped in the record, and shows as `ended` until the app closes. */
+  /** It counts as stopped in the record, and shows as `ended` until it starts or the app closes. */
   noteStopped(ended: Ended): void {
     this.change({ fate: { kind: 'stopped' } });
     this.#ended = ended;

@@ -85,10 +85,11 @@ export function followOriginal(
   { value }: CreateStart,
   now: Uint8Array | undefined,
 ): void {
-  const [kept, { original, sender }] = [input.value?.bytes, input];
-  if (!now || !kept || !original || sender || !bytesEqual(kept, original) || bytesEqual(now, original))
-    return;
-  Object.assign(input, { value, original: now });
+  const { original, sender } = input;
+  const kept = input.value?.bytes;
+  if (!now || !kept || !original) return;
+  const isUntouched = !sender && bytesEqual(kept, original);
+  if (isUntouched && !bytesEqual(now, original)) Object.assign(input, { value, original: now });
 }
 
 /** Whether the user typed anything into a form that began like that. */
