@@ -114,6 +114,11 @@ describe('the dialog that changes the etcd of a cluster', () => {
     expect(wrapper.get('button[type=submit]').attributes('disabled')).toBeUndefined();
   });
 
+  it('suggests one of the same minor version before an update', () => {
+    const moved = { ...own, path: '/opt/etcd-3.6/etcd' };
+    expect(dialog(newer.path, newer, moved).get('select').element.value).toBe(moved.path);
+  });
+
   it('shows why one is refused until another is chosen', async () => {
     calls.setEtcd.mockRejectedValue({
       code: 'ETCD_DOWNGRADE',

@@ -52,10 +52,12 @@ watch(
   { immediate: true },
 );
 const usable = (path: string) => options.value.some(({ value, disabled }) => value === path && !disabled);
-/** Its own etcd while that is usable, otherwise the preferred one. */
-const path = computed(
-  () => [chosen.value, cluster.etcdPath, toolchain.state?.preferred ?? ''].find(usable) ?? '',
-);
+/** Its own etcd while that is usable, otherwise one of its minor version, otherwise the preferred one. */
+const path = computed(() => {
+  const alike = options.value.filter(({ label }) => compareMinors(label, cluster.version) === 0);
+  const paths = [chosen.value, cluster.etcdPath, ...alike.map(({ value }) => value)];
+  return [...paths, toolchain.state?.preferred ?? ''].find(usable) ?? '';
+});
 const failure = computed(() => (failed.value?.path === path.value ? failed.value.error : null));
 const version = computed(() => options.value.find(({ value }) => value === path.value)?.label ?? '');
 const isNew = computed(
