@@ -1,10 +1,17 @@
 /** Work for the audience that waits, the oldest first. All sockets share it, as they share the event loop. */
 const waiting = new Set<() => void>();
-let next: NodeJS.Immediate | null = null;
+let isServing = false;
+/** The time that work for the audience has taken since its last rest. Milliseconds. */
+let workedMs = 0;
+
+/** After so much work the audience rests. Milliseconds. */
+const SLICE_MS = 10;
+/** How many times as long as the work the rest is. The audience's turns then take a quarter of the time at most. */
+const REST = 3;
 
 /**
  * Resolves in a turn of the event loop that no other work for the audience has, or when `signal` aborts. Hundreds of sockets
- * that are served in the same turn would hold the engine for seconds.
+ * that are served in the same turn would hold the engine for seconds, and without rests they would take a core from the nodes.
  */
 export function audienceTurn(signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve) => {
@@ -16,12 +23,27 @@ export function audienceTurn(signal: AbortSignal | undefined): Promise<void> {
     waiting.add(go);
     signal?.addEventListener('abort', go);
     if (signal?.aborted) go();
-    next ??= setImmediate(serveOldest);
+    if (!isServing) scheduleTurn();
   });
 }
 
-function serveOldest(): void {
-  const [oldest] = waiting;
-  oldest?.();
-  next = waiting.size > 0 ? setImmediate(serveOldest) : null;
+function scheduleTurn(): void {
+  isServing = waiting.size > 0;
+  if (!isServing) return;
+  let began = 0;
+  setImmediate(() => {
+    began = performance.now();
+    const [oldest] = waiting;
+    oldest?.();
+  });
+  // This runs right after the first callback and all the promises that it has set off.
+  setImmediate(() => {
+    workedMs += performance.now() - began;
+    if (workedMs < SLICE_MS) {
+      scheduleTurn();
+      return;
+    }
+    setTimeout(scheduleTurn, REST * workedMs);
+    workedMs = 0;
+  });
 }
