@@ -1,7 +1,7 @@
 import type { MembersState } from '@shared/contract/members';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { defineComponent } from 'vue';
 import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
@@ -78,4 +78,16 @@ it('a learner alone does not make the leader a stranger: it cannot list the memb
 it('a connection that cannot be opened is not "connecting"', () => {
   members.error = new Error('no certificate');
   expect(saidOf(sampleMembers([]))[0]).toBe('Not connected');
+});
+
+it.each([
+  [['https://a:2379'], false, ['TLS']],
+  [['http://b:2379'], false, []],
+  [['https://a:2379', 'http://b:2379'], false, ['partly unencrypted']],
+  [['https://a:2379', 'http://b:2379'], true, ['not verified', 'partly unencrypted']],
+])('the header of %j says "TLS" only when all endpoints use it', (endpoints, skipVerify, badges) => {
+  const { remote } = shown;
+  onTestFinished(() => void Object.assign(shown, { remote }));
+  Object.assign(shown, { remote: { ...remote, endpoints, tls: { ...remote?.tls, skipVerify } } });
+  expect(partsOf(sampleMembers([]))?.badges.map(({ text }) => text)).toEqual(badges);
 });

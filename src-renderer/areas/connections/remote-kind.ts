@@ -1,7 +1,8 @@
-import { CircleAlert, Lock, ShieldOff, UserRound } from '@lucide/vue';
+import { CircleAlert, Lock, LockOpen, ShieldOff, UserRound } from '@lucide/vue';
 import type { RemoteConnection } from '@shared/contract/connections';
 import { computed, ref, watch } from 'vue';
 import { useConnection } from '../../connection/current';
+import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { ClusterKind, HeaderBadge } from '../../members/cluster-kind';
 import { useMembers } from '../../members/members';
@@ -37,7 +38,15 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
   );
 
   function badgesOf({ user, endpoints, tls }: RemoteConnection): readonly HeaderBadge[] {
-    const secure = endpoints.some((each) => each.startsWith('https:'));
+    const plain = endpoints.filter((each) => !each.startsWith('https:'));
+    const secure = plain.length < endpoints.length;
+    const partly: HeaderBadge = {
+      id: 'partly',
+      tone: 'danger',
+      icon: LockOpen,
+      text: t('connections.remote.partly'),
+      hint: t('connections.remote.partlyHint', { endpoints: formatList(plain) }),
+    };
     const trust: HeaderBadge = tls.skipVerify
       ? {
           id: 'insecure',
@@ -58,7 +67,8 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
               text: t('connections.remote.user', { user }),
             },
           ]),
-      ...(secure ? [trust] : []),
+      ...(secure && (tls.skipVerify || plain.length === 0) ? [trust] : []),
+      ...(secure && plain.length > 0 ? [partly] : []),
     ];
   }
 

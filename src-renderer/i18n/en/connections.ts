@@ -164,6 +164,8 @@ export default {
     user: 'user {user}',
     insecure: 'not verified',
     insecureHint: 'Certificates are not verified: anyone in between can read and change everything.',
+    partly: 'partly unencrypted',
+    partlyHint: 'Keys, values and any password go to {endpoints} without TLS.',
     refresh: 'Refresh now',
     connecting: 'Connecting to the endpoints…',
     unconnected: 'Not connected',
