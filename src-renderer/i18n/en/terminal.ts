@@ -19,11 +19,11 @@ export default {
   note: {
     label: 'About this terminal’s etcdctl',
     missing:
-      'No etcdctl for etcd {cluster} is installed, so the terminal uses whatever is on your PATH. You can install one in Settings.',
+      'No etcdctl for etcd {cluster} was installed when this terminal opened, so it uses whatever is on your PATH. Install one in Settings, then open a new terminal.',
     missingUnknown:
-      'No etcdctl is installed, so the terminal uses whatever is on your PATH. You can install one in Settings.',
+      'No etcdctl was installed when this terminal opened, so it uses whatever is on your PATH. Install one in Settings, then open a new terminal.',
     otherMinor:
-      'This is etcdctl {etcdctl}, and the cluster runs etcd {cluster}: some commands differ. You can install the matching version in Settings.',
+      'This is etcdctl {etcdctl}, and the cluster runs etcd {cluster}: some commands differ. Install the matching version in Settings, then open a new terminal.',
     etcdChanged:
       'The cluster changed to etcd {cluster} after this terminal was opened. Open a new terminal to get the matching etcdctl.',
     renamed: 'This terminal belongs to “{name}”. Its prompt still shows the old name.',
@@ -31,7 +31,7 @@ export default {
       'etcdctl has no option for this connection’s server name, “{name}”, so it may reject the certificate.',
     onlyTls: 'etcdctl cannot mix endpoints with and without TLS, so it asks only the https ones.',
     portTaken:
-      'Another program has a port of {nodes}, so etcdctl does not ask there. Open a new terminal once it runs.',
+      'When this terminal opened, another program had a port of {nodes}, so etcdctl does not ask there. Open a new terminal once all nodes run.',
     differentClusters:
       'This terminal’s endpoints lead to different clusters. Open a new terminal after you have chosen one in “Cluster”.',
     outdated:
