@@ -153,8 +153,11 @@ export function useClusterActions(): Actions<Cluster> {
         if (cluster.nodes.length >= MOST_NODES) return t('local.members.most', { n: MOST_NODES });
         const members = withoutRemoved(cluster.nodes);
         const down = members.filter((each) => !isAlive(each)).map(({ name }) => name);
-        if (down.length > 0) return t('local.members.down', { nodes: formatList(down) }, down.length);
         const unwell = members.filter(({ state }) => !isServing(state)).map(({ name }) => name);
+        if (down.length > 0) {
+          const why = unwell.length === members.length ? 'downWithoutLeader' : 'down';
+          return t(`local.members.${why}`, { nodes: formatList(down) }, down.length);
+        }
         return unwell.length > 0
           ? t('local.members.unwell', { nodes: formatList(unwell) }, unwell.length)
           : null;

@@ -96,7 +96,8 @@ it('without a leader the members stay as they are, and nobody is told to start a
   const cluster = await shown([unhealthy('no-leader'), { ...up, kind: 'paused' }, killed]);
   expect(whyNotLeave(cluster)).not.toContain(null);
   const { hindrance } = useClusterActions();
-  expect(hindrance('addNode', cluster)).toMatch(/^Start n3 or remove it/);
+  expect(hindrance('addNode', cluster)).toMatch(/^Start n3 first: .* has a leader$/);
+  expect(hindrance('addNode', await becomes([up, up, killed]))).toMatch(/^Start n3 or remove it/);
   expect(hindrance('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(
     /^n3 is not healthy/,
   );
