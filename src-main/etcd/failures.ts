@@ -49,7 +49,7 @@ export function callFailure(error: unknown, call: FailedCall): Failure {
     if (code === 'CANCELLED' || /^Received RST_STREAM |^No status information /.test(details))
       return unreachable({ kind: 'ended' });
     // A server knows the deadline, and can be the first to say that it has passed.
-    if (code === 'DEADLINE_EXCEEDED' || details === 'context deadline exceeded') {
+    if (tellsOfDeadline(code, details) && !isEarly(error)) {
       return neverConnected(details)
         ? unreachable({ kind: 'not-within', ms: deadlineMs })
         : new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs: deadlineMs }, { cause: error });
@@ -57,6 +57,22 @@ export function callFailure(error: unknown, call: FailedCall): Failure {
   }
   const { subject = {}, user = null, bytes = 0 } = call;
   return serverFailure({ endpoint, method, code, message: server ?? details, subject, user, bytes }, error);
+}
+
+/** Whether an error's gRPC code or text says that a deadline has passed. */
+export function tellsOfDeadline(code: string, text: string): boolean {
+  return code === 'DEADLINE_EXCEEDED' || text === 'context deadline exceeded';
+}
+
+const early = new WeakSet<Error>();
+
+/** Notes that an error came long before its call's deadline, or on a stream, which has none. It is an answer then, whatever it says. */
+export function markEarly(error: Error): void {
+  early.add(error);
+}
+
+function isEarly(error: unknown): boolean {
+  return error instanceof Error && early.has(error);
 }
 
 /** How long a stretched call has waited; null for any other call. */
@@ -85,7 +101,7 @@ export function asFailure(error: unknown): Failure {
 
 /** Whether a call failed because no answer came in its time, with or without a connection. */
 export function ranOutOfTime(error: unknown): boolean {
-  return readError(error).code === 'DEADLINE_EXCEEDED';
+  return readError(error).code === 'DEADLINE_EXCEEDED' && !isEarly(error);
 }
 
 /** Whether a call failed only because of its token, and without any effect, so that a new token may help. */

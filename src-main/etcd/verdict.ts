@@ -1,6 +1,6 @@
 import { isUnusable } from '@shared/contract/base/refusals';
 import { type Failure, isFailure } from '../base/failure';
-import { wasNeverSent } from './failures';
+import { tellsOfDeadline, wasNeverSent } from './failures';
 import { isTokenOutdated } from './server-failures';
 
 /**
@@ -39,7 +39,8 @@ function verdictIfSent(explained: Failure): Verdict {
   if (failure.code === 'DEADLINE_EXCEEDED') return 'unclear';
   if (failure.code === 'ANSWER_UNREADABLE' || failure.code === 'ANSWER_TOO_LARGE') return 'answered';
   if (!isEtcdError(failure)) return 'final';
-  const { message } = failure.data;
+  const { code, message } = failure.data;
+  if (tellsOfDeadline(code, message)) return 'unclear';
   // An overloaded member refuses before it proposes anything.
   if (message.startsWith('too many requests')) return 'elsewhere';
   // Users or roles changed since the token was issued, so the member did nothing. The next attempt gets a new token.

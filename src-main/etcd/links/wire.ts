@@ -26,7 +26,7 @@ import { errorText, Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { type DialTarget, dialTarget } from '../endpoint';
-import { isNotPermitted, ranOutOfTime } from '../failures';
+import { isNotPermitted, markEarly, ranOutOfTime } from '../failures';
 import type { Route } from '../route';
 import { mayDiverge } from '../divergent-txn';
 import { TxnRequestSchema } from '../gen/kv_pb';
@@ -82,6 +82,8 @@ export interface CallFields {
 const AT_ONCE = 8192;
 /** A request that fits into one frame cannot be overtaken on its way to the server. Bytes. */
 const ONE_FRAME = 16_000;
+/** A server that says "deadline exceeded" sooner than this has not waited for anything. Milliseconds. */
+const EARLY_MS = 1000;
 
 /**
  * The gRPC connection to one endpoint. Only this class dials endpoints for calls, and only it sends calls. Dials
@@ -165,6 +167,7 @@ export class Wire implements Disposable {
     const told = (error: ServiceError | null, bytes?: Buffer) => {
       void waiting?.dispose();
       if (!error || isNotPermitted(error)) this.#answeredUpTo = Math.max(this.#answeredUpTo, sentAt);
+      if (error && performance.now() - sentAt < Math.min(deadlineMs / 2, EARLY_MS)) markEarly(error);
       if (error && (isLate || ranOutOfTime(error))) late?.();
       if (error && isLate)
         done(Object.assign(error, { code: status.DEADLINE_EXCEEDED, waitedMs: performance.now() - sentAt }));
@@ -208,7 +211,7 @@ export class Wire implements Disposable {
   ): ClientReadableStream<MessageShape<O>> {
     const { path, encode, decode } = this.#admitted(method, request);
     const call = this.#ready.makeServerStreamRequest(path, encode, decode, request, metadata(fields));
-    return call.on('error', (error) => this.#dials.learn(error));
+    return call.on('error', markEarly).on('error', (error) => this.#dials.learn(error));
   }
 
   stream<I extends DescMessage, O extends DescMessage>(
@@ -217,7 +220,7 @@ export class Wire implements Disposable {
   ): ClientDuplexStream<MessageShape<I>, MessageShape<O>> {
     const { path, encode, decode } = this.#admitted(method, null);
     const call = this.#ready.makeBidiStreamRequest(path, encode, decode, metadata(fields));
-    return call.on('error', (error: Error) => this.#dials.learn(error));
+    return call.on('error', markEarly).on('error', (error: Error) => this.#dials.learn(error));
   }
 
   /** Calls `listener` each time an open connection is lost, which reveals a killed process at once. */

@@ -1,8 +1,10 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { put, range } from '../../../src-main/etcd/calls/kv';
+import { keepAliveOnce } from '../../../src-main/etcd/calls/lease';
 import { Auth } from '../../../src-main/etcd/gen/auth_pb';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
+import { Lease } from '../../../src-main/etcd/gen/lease_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
@@ -149,3 +151,23 @@ it('the answers to other calls do not stretch the deadline of one that gets none
     code: 'OUTCOME_UNKNOWN',
   });
 });
+
+it.each([4, 2])(
+  '"deadline exceeded" that comes at once with code %i is an error that backs off',
+  async (code) => {
+    const refuse: Lie = (reply) => reply.end({ code, message: 'context deadline exceeded' });
+    const server = await LyingServer.start([
+      [KV.method.range, refuse],
+      [KV.method.put, refuse],
+      [Lease.method.leaseKeepAlive, refuse],
+    ]);
+    const client = clientOf(server);
+    await expect(range(client, { key }, { deadlineMs: 3000 })).rejects.toMatchObject({ code: 'ETCD_ERROR' });
+    await expect(keepAliveOnce(client, 1n, { deadlineMs: 3000 })).rejects.toMatchObject({
+      code: 'ETCD_ERROR',
+    });
+    for (const call of ['Range', 'LeaseKeepAlive']) expect(server.calls.get(call)).toBeLessThan(12);
+    await expect(put(client, { key })).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
+    expect(server.calls.get('Put')).toBe(1);
+  },
+);
