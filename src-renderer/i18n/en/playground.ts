@@ -7,7 +7,8 @@ export default {
   stop: 'Stop the playground',
   keysLeft:
     'The clients have ended, but their keys could not be deleted. etcd deletes them when their leases end.',
-  outdated: 'The playground stopped because the cluster was restored or replaced',
+  outdated:
+    'The playground stopped because the cluster was restored, or the connection leads to another cluster now',
   outdatedText: 'The leases and revisions of its clients are no longer valid. You can start it again.',
   cost: 'Starts {n} small programs on this machine. They write to “{cluster}” below {prefix}, and their keys are deleted when you stop.',
   question: {
