@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { count, decimal, int64 } from './base/numbers';
 import { list, live, procedure } from './base/procedures';
 import { bytes } from './base/bytes';
-import { type FailureData, failureValue } from './base/failures';
+import { type FailureCode, type FailureData, failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
 import { keyRange } from './base/key-range';
 import { alertInfo, type AlertRule, alertRule, condition, isNarrowing, keyChange } from './watch-rules';
@@ -97,6 +97,11 @@ export const watchPhase = v.variant('kind', [
   v.object({ kind: v.literal('failed'), failure: failureValue }),
 ]);
 export type WatchPhase = v.InferOutput<typeof watchPhase>;
+
+/** Whether a watch failed for its size. Another try would only move the same bytes again, so none is made. */
+export function isTooLarge(code: FailureCode): boolean {
+  return code === 'REQUEST_TOO_LARGE' || code === 'ANSWER_TOO_LARGE';
+}
 
 export const watchInfo = v.object({
   id: v.string(),

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
+import { isTooLarge } from '@shared/contract/watch';
 import { losesDeletions } from '@shared/etcd/known-bugs';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { rest, type Waker } from '../../base/pace/rest';
@@ -160,9 +161,8 @@ export class WatchSession implements Disposable {
       this.#leftAt = failure && (this.#leftAt ?? this.#client.lineage.landmarks);
       if (this.#ended.signal.aborted || this.#client.disposed) return;
       avoid = failure ? link : null;
-      // Another try would only move the same bytes again.
-      const isHopeless =
-        failure?.code === 'REQUEST_TOO_LARGE' || (failure?.code === 'ANSWER_TOO_LARGE' && this.#inParts);
+      const mayFitInParts = failure?.code === 'ANSWER_TOO_LARGE' && !this.#inParts;
+      const isHopeless = failure !== null && isTooLarge(failure.code) && !mayFitInParts;
       if (failure?.code === 'ANSWER_TOO_LARGE') this.#inParts = true;
       if (!failure) {
         // After a gap, at a possible one, or in another history. It still counts as open, but this may repeat.

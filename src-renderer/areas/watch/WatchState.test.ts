@@ -1,3 +1,4 @@
+import type { FailureValue } from '@shared/contract/base/failures';
 import { mount } from '@vue/test-utils';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { effectScope } from 'vue';
@@ -5,7 +6,7 @@ import { provideRemedies } from '../../ui/remedy';
 import { watchOf } from './watch.fixture';
 import WatchState from './WatchState.vue';
 
-it('a watch that has ended offers what helps, and a live one offers nothing', async () => {
+it('a watch that was refused offers what helps, and a live one offers nothing', async () => {
   const run = vi.fn();
   const scope = effectScope();
   onTestFinished(() => scope.stop());
@@ -19,4 +20,16 @@ it('a watch that has ended offers what helps, and a live one offers nothing', as
   await state.setProps({ watch: watchOf('a', { phase: { kind: 'failed', failure } }) });
   await state.get('button').trigger('click');
   expect(run).toHaveBeenCalledOnce();
+});
+
+it.each<[FailureValue, string]>([
+  [{ code: 'PASSWORD_MISSING', data: { user: 'ann' } }, 'refused, retrying'],
+  [{ code: 'ANSWER_TOO_LARGE', data: { endpoint: 'http://a:1', action: 'Watch', limitMib: 64 } }, 'stopped'],
+])('a watch says whether it is tried again after %j', (failure, text) => {
+  const watch = watchOf('a', { phase: { kind: 'failed', failure } });
+  expect(
+    mount(WatchState, { props: { watch, stale: false } })
+      .get('[role=status]')
+      .text(),
+  ).toBe(text);
 });

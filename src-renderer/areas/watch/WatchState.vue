@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { CircleOff, CircleQuestionMark, Pause, Radio, RotateCw, TriangleAlert } from '@lucide/vue';
-import type { WatchInfo } from '@shared/contract/watch';
+import { isTooLarge, type WatchInfo } from '@shared/contract/watch';
 import { computed } from 'vue';
 import { failureSentence, failureText } from '../../i18n/failure-text';
+import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiRemedy from '../../ui/UiRemedy.vue';
 import UiBadge from '../../ui/UiBadge.vue';
@@ -22,13 +23,18 @@ const shown = computed(() => {
   const { phase, paused, revision, received } = watch;
   const n = formatNumber(watch.waiting);
   switch (phase.kind) {
-    case 'failed':
+    case 'failed': {
+      const { code } = phase.failure;
+      const why = failureSentence(phase.failure);
+      if (isTooLarge(code))
+        return { tone: 'danger', icon: CircleOff, text: t('watch.state.failed'), hint: why } as const;
       return {
         tone: 'danger',
-        icon: CircleOff,
-        text: t(phase.failure.code === 'PERMISSION_DENIED' ? 'watch.state.denied' : 'watch.state.failed'),
-        hint: failureSentence(phase.failure),
+        icon: RotateCw,
+        text: t(code === 'PERMISSION_DENIED' ? 'watch.state.denied' : 'watch.state.refused'),
+        hint: inTurn([why, t('watch.state.retries')]),
       } as const;
+    }
     case 'resuming': {
       const reason = phase.failure ? failureText(phase.failure).what : t('watch.state.noReason');
       const next = formatNumber((BigInt(revision) + 1n).toString());

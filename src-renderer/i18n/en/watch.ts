@@ -34,7 +34,7 @@ export default {
   open: 'New watch…',
   tabs: 'Watches',
   tab: { all: 'Everything', prefix: '{key}…', key: '{key}' },
-  tabState: { resuming: 'resuming', paused: 'paused', failed: 'ended', behind: 'catching up' },
+  tabState: { resuming: 'resuming', paused: 'paused', failed: 'stopped', behind: 'catching up' },
   rate: '{n}/s',
   rateHint: 'Changes in the last second. {n} in all.',
   gap: { compacted: 'compacted', uncertain: 'may lack deletions', 'other-history': 'other history' },
@@ -63,7 +63,9 @@ export default {
     pausedHint: 'New changes wait until you resume.',
     held: 'paused, {n} waiting, more in etcd',
     heldHint: 'The rest stays in etcd and is fetched when you resume, unless it is compacted before that.',
-    failed: 'ended',
+    failed: 'stopped',
+    refused: 'refused, retrying',
+    retries: 'Quorate tries again every 30 seconds or sooner, and resumes where the watch stopped.',
     denied: 'no permission',
     slowHint:
       'A file or an alert is slower than the changes. The rest waits in etcd, unless it is compacted first.',
@@ -208,7 +210,7 @@ export default {
     titleIn: '{name} ({connection})',
     gap: 'This alert may have missed changes, because its watch has a gap. The log shows where.',
     failed: 'The command failed: {reason}',
-    ended: 'This alert cannot fire, because its watch has ended. {reason}',
+    ended: 'This alert cannot fire while its watch is stopped. {reason}',
   },
   column: {
     time: 'Received',
@@ -242,7 +244,7 @@ export default {
       'The cluster no longer has the change of revision {last}: a snapshot was restored, or another cluster answers. What changed up to revision {revision} is not known',
     otherCluster:
       'Another cluster answers at this address. The watch was at revision {last} of the first cluster and continues after revision {revision} of this one',
-    ended: 'Ended: {reason}',
+    ended: 'Stopped: {reason}',
   },
   blind: {
     unwatched: 'This watch does not receive the kind of change that the filter asks for.',

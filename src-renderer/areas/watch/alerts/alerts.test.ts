@@ -54,7 +54,7 @@ it('an alert whose watch ends is announced once, and says why it cannot fire', a
     live.send({ alerts: [alert], failedFiles: [] });
     await flushPromises();
   }
-  const why = /^This alert cannot fire, because its watch has ended\..*alice/;
+  const why = /^This alert cannot fire while its watch is stopped\..*alice/;
   expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([expect.stringMatching(why)]);
   expect(vi.mocked(showToast).mock.lastCall).toMatchObject([{ title: 'deploys (staging)', stays: true }]);
   const item = mount(AlertItem, { props: { alert: ended }, shallow: true });
