@@ -74,7 +74,9 @@ export async function openGround(options: GroundOptions, parts: DisposableStore)
     }),
   );
   const folder = join(dataFolder, 'clusters');
-  const commands = new CommandLog();
+  const commands = new CommandLog({
+    endpointsOf: (id) => remotes.state.value.connections.find((each) => each.id === id)?.endpoints,
+  });
   const linkThread = host.threads === null ? null : join(host.threads, 'links.js');
   const clusters = parts.add(
     await LocalClusters.open({ folder, toolchain, users, refreshMs, linkThread, commands, log }),

@@ -15,7 +15,7 @@ function put(key: string, rest: Partial<RecordedAction> = {}): RecordedAction {
 
 describe('the command log', () => {
   it('keeps the latest in bounds, and counts what fell out', () => {
-    const log = new CommandLog({ entries: 3, bytes: 1e6 });
+    const log = new CommandLog({ limits: { entries: 3, bytes: 1e6 } });
     const view = new CommandView(log, everything);
     for (let at = 0; at < 10; at++) log.record(put(`k${at}`), null);
     expect(view.rows(0, 10).map((row) => row.start)).toEqual([
@@ -28,8 +28,19 @@ describe('the command log', () => {
     expect(log.entry(7)?.line).toBe('etcdctl put k7 v');
   });
 
+  it('keeps the endpoints that a remote connection had at the time of each command', () => {
+    let endpoints = ['http://a:1'];
+    const log = new CommandLog({ endpointsOf: () => endpoints });
+    const connection = { kind: 'remote', id: 'prod' } as const;
+    log.record(put('k', { connection }), null);
+    endpoints = ['http://b:1'];
+    log.record(put('k', { connection }), null);
+    const rows = new CommandView(log, everything).rows(0, 2);
+    expect(rows.map((row) => row.endpoints)).toEqual([['http://a:1'], ['http://b:1']]);
+  });
+
   it('is bounded by bytes too, and keeps the last command whatever its size', () => {
-    const log = new CommandLog({ entries: 100, bytes: 5000 });
+    const log = new CommandLog({ limits: { entries: 100, bytes: 5000 } });
     log.record(put('a'), null);
     log.record(put('b'.repeat(20_000)), null);
     expect(log.entries.map((entry) => entry.seq)).toEqual([1]);

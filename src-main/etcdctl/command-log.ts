@@ -17,6 +17,7 @@ export interface Entry extends ShellLine {
   readonly seq: number;
   readonly at: string;
   readonly connection: ConnectionRef;
+  readonly endpoints: string[] | undefined;
   readonly area: CommandArea;
   readonly command: EtcdctlCommand;
   /** The start of its line, without secrets. */
@@ -32,20 +33,28 @@ export interface CommandLogLimits {
   readonly bytes: number;
 }
 
+/** The endpoints that a remote connection has now. */
+type EndpointsOf = (id: string) => string[] | undefined;
+
+interface CommandLogOptions {
+  readonly limits?: CommandLogLimits;
+  readonly endpointsOf?: EndpointsOf;
+}
+
 const LIMITS: CommandLogLimits = { entries: 2000, bytes: 8 * 1024 * 1024 };
 
 /** The latest actions of all windows, oldest first, within bounds; read through a `CommandView`. */
 export class CommandLog implements Recorder {
   readonly #limits: CommandLogLimits;
-  readonly #now: () => Date;
+  readonly #endpointsOf: EndpointsOf;
   readonly #listeners = new Listeners();
   #entries: Entry[] = [];
   #size = 0;
   #next = 0;
 
-  constructor(limits: CommandLogLimits = LIMITS, now: () => Date = () => new Date()) {
+  constructor({ limits = LIMITS, endpointsOf = () => undefined }: CommandLogOptions = {}) {
     this.#limits = limits;
-    this.#now = now;
+    this.#endpointsOf = endpointsOf;
   }
 
   record({ connection, area, command: whole }: RecordedAction, failure: FailureValue | null): void {
@@ -53,8 +62,9 @@ export class CommandLog implements Recorder {
     const line = shellLine(command);
     const entry: Entry = {
       seq: this.#next++,
-      at: this.#now().toISOString(),
+      at: new Date().toISOString(),
       connection,
+      endpoints: connection.kind === 'remote' ? this.#endpointsOf(connection.id) : undefined,
       area,
       command,
       // A slice would keep the whole line in memory.

@@ -76,11 +76,12 @@ function isSame(one: ConnectionRef, other: ConnectionRef): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-function rowOf({ seq, at, connection, area, line, start, hindrance, failure }: Entry): CommandRow {
+function rowOf({ seq, at, connection, endpoints, area, line, start, hindrance, failure }: Entry): CommandRow {
   return {
     seq,
     at,
     connection,
+    ...(endpoints && { endpoints }),
     area,
     start,
     length: line.length,

@@ -26,6 +26,8 @@ export const commandRow = v.object({
   /** When it was done; ISO 8601, UTC. */
   at: v.string(),
   connection: connectionRef,
+  /** The endpoints that a remote connection had then. */
+  endpoints: v.optional(v.array(v.string())),
   area: commandArea,
   /** The start of the line, at most 400 characters. */
   start: v.string(),

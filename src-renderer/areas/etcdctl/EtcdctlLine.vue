@@ -11,13 +11,15 @@ import { formatClock, formatNumber } from '../../words/format';
 import { type CommandColumn, resultWords } from './columns';
 
 /** A command in one row, cut off where it does not fit. Undefined while it loads. */
-const { row, columns, active, hindrance } = defineProps<{
+const { row, columns, active, hindrance, movedNote } = defineProps<{
   row: CommandRow | undefined;
   columns: readonly CommandColumn[];
   /** Whether to show its buttons without the pointer on it. */
   active: boolean;
   /** Why it cannot be typed into a terminal; null when it can. */
   hindrance: string | null;
+  /** Set when its connection has other endpoints now. */
+  movedNote: string | null;
 }>();
 const emit = defineEmits<{ copy: []; run: [] }>();
 const result = computed(() => (row ? resultWords(row) : ''));
@@ -59,6 +61,9 @@ const result = computed(() => (row ? resultWords(row) : ''));
           >
           <UiBadge v-if="row.hindrance" :data-hint="t(`etcdctl.hindrance.${row.hindrance}`)" tone="warn">{{
             t(row.hindrance === 'keptNewer' ? 'etcdctl.deletesMore' : 'etcdctl.notRunnable')
+          }}</UiBadge>
+          <UiBadge v-if="movedNote" :data-hint="movedNote" tone="warn">{{
+            t('etcdctl.oldEndpoints')
           }}</UiBadge>
           <span
             class="ml-auto flex shrink-0 gap-0.5"

@@ -16,6 +16,7 @@ const connection = { kind: 'local', cluster: 'c1' } as const;
 const shown: StorePart<typeof useConnection, 'ref'> = { ref: connection };
 const { rows, asked } = fakeList(fakeEngine.etcdctl);
 fakeLive(fakeEngine.settings.watch);
+const remotes = { connections: [{ id: 'prod', endpoints: ['http://b:1', 'http://c:1'] }] };
 const typed = vi.fn((to: unknown, text: string) => Promise.resolve(to !== null && text !== ''));
 const copied = vi.fn((text: string) => Promise.resolve(text !== ''));
 const dock = { show: vi.fn() };
@@ -25,6 +26,7 @@ vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../navigation/terminal-input', () => ({
   typeIntoTerminal: (to: unknown, text: string) => typed(to, text),
 }));
+vi.mock('../../connection/remotes', () => ({ useRemotes: () => remotes }));
 vi.mock('../../navigation/dock', () => ({ useDock: () => dock }));
 vi.mock('../../ui/clipboard', () => ({ copyText: (text: string) => copied(text) }));
 
@@ -120,6 +122,17 @@ describe('the command log', () => {
     expect(lines()[0]?.text()).toContain('deletes newer keys too');
     await lines()[0]?.trigger('dblclick');
     await flushPromises();
+    expect(typed).not.toHaveBeenCalled();
+  });
+
+  it('marks a command that ran on endpoints which its connection no longer has, and does not type it', async () => {
+    const connection = { kind: 'remote', id: 'prod' } as const;
+    rows.value = ['http://a:1', 'http://b:1'].map((url, seq) => row(seq, { connection, endpoints: [url] }));
+    const { lines } = await show();
+    expect(lines().map((line) => line.text().includes('old endpoints'))).toEqual([true, false]);
+    await lines()[0]?.trigger('dblclick');
+    await flushPromises();
+    expect(toasts.value.at(-1)?.title).toMatch(/^This ran on http:\/\/a:1\./);
     expect(typed).not.toHaveBeenCalled();
   });
 

@@ -1,4 +1,6 @@
 import type { CommandRow } from '@shared/contract/etcdctl';
+import { useRemotes } from '../../connection/remotes';
+import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { engine, engineInfo } from '../../rpc/engine';
 import { useDock } from '../../navigation/dock';
@@ -10,6 +12,15 @@ import { fitsLine, MAX_LINE_BYTES } from '../../navigation/terminal-line';
 /** The actions on a command of the log. */
 export function useCommand() {
   const dock = useDock();
+  const remotes = useRemotes();
+
+  /** Says where it ran, if its connection no longer has any of those endpoints; otherwise null. */
+  function movedNote({ connection, endpoints }: CommandRow): string | null {
+    if (connection.kind !== 'remote' || !endpoints) return null;
+    const now = remotes.connections.find(({ id }) => id === connection.id)?.endpoints;
+    if (!now || now.some((each) => endpoints.includes(each))) return null;
+    return t('etcdctl.moved', { endpoints: formatList(endpoints) });
+  }
 
   /** The whole line; null and a toast when it is unavailable. */
   async function lineOf({ seq }: CommandRow): Promise<string | null> {
@@ -33,7 +44,7 @@ export function useCommand() {
     if (engineInfo.value?.terminal !== true) return t('etcdctl.noTerminal');
     if (row.hindrance) return t(`etcdctl.hindrance.${row.hindrance}`);
     // A row counts characters, so a line that passes here may still have too many bytes.
-    return row.length > MAX_LINE_BYTES ? t('etcdctl.tooLong') : null;
+    return row.length > MAX_LINE_BYTES ? t('etcdctl.tooLong') : movedNote(row);
   }
 
   /**
@@ -52,5 +63,5 @@ export function useCommand() {
     else if (await typeIntoTerminal(row.connection, line)) dock.show('terminal');
   }
 
-  return { copy, hindrance, typeInTerminal };
+  return { copy, hindrance, movedNote, typeInTerminal };
 }

@@ -16,6 +16,8 @@ export default {
   failed: 'Failed: {what}',
   notRunnable: 'cannot be run',
   deletesMore: 'deletes newer keys too',
+  oldEndpoints: 'old endpoints',
+  moved: 'This ran on {endpoints}. The connection has other endpoints now.',
   hindrance: {
     nul: 'This key contains a NUL byte. Program arguments cannot hold one, so no shell can run this line.',
     chosenId: 'etcdctl cannot ask for a lease with a given ID: it only takes the seconds.',
