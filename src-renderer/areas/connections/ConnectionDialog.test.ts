@@ -354,3 +354,10 @@ it.each([
   await field('Endpoints').trigger('paste', { clipboardData: { getData: () => text } });
   expect(wrapper.get('[role="status"]').text().length).toBeLessThan(1000);
 });
+
+it('a paste that turns certificate verification off says so', async () => {
+  const { wrapper, field } = show(null);
+  const getData = () => 'etcdctl --endpoints=https://a:2379 --insecure-skip-tls-verify get a';
+  await field('Endpoints').trigger('paste', { clipboardData: { getData } });
+  expect(wrapper.get('[role="status"]').text()).toContain('turns certificate verification off');
+});

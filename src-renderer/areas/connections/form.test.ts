@@ -143,3 +143,13 @@ it('the saved password does not go to other endpoints that were pasted', () => {
   expect(Object.keys(problemsOf(pasted('http://a:2379')))).toEqual(['password']);
   expect(problemsOf({ ...pasted('https://c:2379'), password: 'typed' })).toEqual({});
 });
+
+it.each([
+  [{ skipVerify: true }, true],
+  [{ ca: '/other.pem' }, true],
+  [{ endpoints: prod.endpoints, ca: '/ca.pem' }, false],
+  [{ certificate: '/me.pem', key: '/me.key' }, false],
+])('a paste of %j that changes whom TLS trusts asks for the saved password again: %s', (pasted, asks) => {
+  const form = withPasted(formOf(prod), { ...pasted, user: 'root' });
+  expect('password' in problemsOf(form)).toBe(asks);
+});

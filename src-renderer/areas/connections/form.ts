@@ -26,7 +26,7 @@ export interface ConnectionForm {
   readonly password: string;
   /** The user whose password the engine keeps; '' for none. */
   readonly keptFor: string;
-  /** Set once other endpoints were pasted, which must not get that password. */
+  /** Set once a paste leads to other servers or trusts them. They must not get that password. */
   readonly isElsewhere?: true;
   readonly ca: string;
   readonly certificate: string;
@@ -91,13 +91,20 @@ export function formOf({
 export function withPasted(form: ConnectionForm, pasted: PastedConnection): ConnectionForm {
   const { endpoints, user, password, ...tls } = pasted;
   const { name, colour, keptFor } = form;
-  return {
+  const next = {
     ...(endpoints ? { ...emptyForm(colour), name, keptFor } : form),
-    ...((form.isElsewhere ?? leadElsewhere(form, endpoints ?? [])) && { isElsewhere: true }),
     ...tls,
     ...(endpoints && { endpoints: endpoints.join('\n') }),
     ...(user !== undefined && { user, password: password ?? '' }),
   };
+  const isElsewhere = form.isElsewhere ?? (leadElsewhere(form, endpoints ?? []) || trustsOthers(form, next));
+  return isElsewhere ? { ...next, isElsewhere } : next;
+}
+
+/** Whether a saved password would be sent without verification, or on the word of another CA file. */
+function trustsOthers(before: ConnectionForm, after: ConnectionForm): boolean {
+  if (before.keptFor === '' || before.skipVerify || !usesTls(before)) return false;
+  return after.skipVerify || ![null, filled(before.ca)].includes(filled(after.ca));
 }
 
 /** Whether pasted endpoints would get a saved password that is meant for others. */

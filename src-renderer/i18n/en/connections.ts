@@ -35,7 +35,7 @@ export default {
     userMissing: 'Type the user this password belongs to.',
     password: 'Password',
     passwordKept: 'The saved password is used unless you type another.',
-    passwordElsewhere: 'Type the password: the saved one is for other endpoints.',
+    passwordElsewhere: 'Type the password: the saved one is for other endpoints or TLS settings.',
     passwordInMemory: 'This system has no secure storage, so it is kept only until Quorate closes.',
     inTheOpen: 'With http://, it crosses the network unencrypted.',
     advanced: 'Advanced',
@@ -91,6 +91,7 @@ export default {
       'Certificate and key are the server’s own. Most servers, such as those of kubeadm, accept them from a client, too.',
     ambiguous:
       'It is not clear where the password in this address ends. Type the endpoints and the password.',
+    unverified: 'What you pasted turns certificate verification off.',
     srv: 'Quorate does not look up endpoints in DNS ({domain}). Type the endpoints.',
     published: 'Port {port} of the container is published as {published} here, which replaces {endpoint}.',
     inside:

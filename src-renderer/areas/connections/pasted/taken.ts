@@ -110,7 +110,11 @@ function linesOf({ connection, notes }: Pasted): readonly TakenLine[] {
     what.length > 0
       ? { tone: 'ok', text: t('connections.form.pasted', { what: formatList(what) }) }
       : { tone: 'warn', text: t('connections.form.pastedNothing') };
-  return [first, ...notes.map((note): TakenLine => ({ tone: 'warn', text: noteText(note) }))];
+  const warnings = [
+    ...(connection.skipVerify ? [t('connections.note.unverified')] : []),
+    ...notes.map(noteText),
+  ];
+  return [first, ...warnings.map((text): TakenLine => ({ tone: 'warn', text }))];
 }
 
 const listed = (names: readonly string[]) => shortened(formatList(names), 500);
