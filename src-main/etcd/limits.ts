@@ -17,8 +17,8 @@ export const LEAST_PART_KIB = 128;
 export const SMALL_ANSWER_MIB = 16;
 
 /**
- * Limits for a status. Each endpoint is asked for it up to 40 times a second; etcd's has about 20 fields. The size limit also
- * applies to a member list.
+ * Limits for a status. Each endpoint may be asked for it dozens of times a second; etcd's has about 20 fields. The size limit
+ * also applies to a member list.
  */
 export const STATUS_MIB = 1;
 export const MOST_STATUS_FIELDS = 1000;
