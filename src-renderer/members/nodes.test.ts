@@ -68,6 +68,12 @@ describe('the nodes of a cluster', () => {
     expect(viewNodes(sampleCluster([up, up, killed]), sampleMembers(rows))[2]?.behind).toBeNull();
   });
 
+  it('do not say how far a node is behind that ran on while it hid its status', () => {
+    const status = sampleStatus(2, { raftIndex: '17' });
+    const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { ...unreachable, status, hidStatus: true })];
+    expect(viewNodes(sampleCluster([up, up, killed]), sampleMembers(rows))[2]?.behind).toBeNull();
+  });
+
   it('say how far a node that is gone is behind the leader', () => {
     const gone = sampleRow(2, { ...unreachable, status: sampleStatus(2, { raftIndex: '1168' }) });
     const nodes = viewNodes(

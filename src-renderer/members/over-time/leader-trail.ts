@@ -44,7 +44,7 @@ export function lag(
 ): bigint | null {
   const [index, leads] = [row?.status?.raftIndex ?? null, leading?.status?.raftIndex ?? null];
   if (!row || index === null || leads === null || row === leading) return null;
-  if (row.status?.clusterId !== leading?.status?.clusterId) return null;
+  if (row.hidStatus || row.status?.clusterId !== leading?.status?.clusterId) return null;
   const behind = BigInt(leads) - BigInt(index);
   if (behind <= 0n) return 0n;
   const isUp = answers && keepsUp(row, trail);
