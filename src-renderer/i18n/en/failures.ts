@@ -165,7 +165,7 @@ export default {
     what: 'None of the endpoints can be used: {endpoints}. {because}',
     none: 'No node of this cluster is running.',
     nextNone: 'Start the cluster, then try again.',
-    next: 'Check that the cluster is running and that its addresses are right. Live views are retried automatically; a failed action is not.',
+    next: 'Check that the cluster is running and not paused. For a remote cluster, check its addresses, too. Live views are retried automatically; a failed action is not.',
   },
   OUTCOME_UNKNOWN: {
     what: 'It is not known whether this took effect ({action}). {because}',
