@@ -150,6 +150,15 @@ describe('the etcd of a cluster', () => {
     expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toContain('yes');
   });
 
+  it('no longer shows a trouble that another etcd may have ended', async () => {
+    await clusters.stop(id);
+    await setFlags(['--no-such-flag']);
+    await clusters.start(id);
+    await allNodes(clusters, id, 'exited');
+    await clusters.setEtcd(id, await copyAs(newerBy(1)));
+    expect(nodeOf(clusters, id, 'n1').state).toEqual({ kind: 'stopped' });
+  });
+
   it('takes edited flags to the next etcd, and goes back with those that ran well', async () => {
     await clusters.stop(id);
     await clusters.setEtcd(id, await copyAs(newerBy(1)));

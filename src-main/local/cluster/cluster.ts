@@ -35,6 +35,16 @@ import { Runner } from './runner';
 import { stateOf } from './state';
 import type { ClusterSurroundings } from './surroundings';
 
+/** The troubles that another etcd can end. */
+const MENDED_BY_ETCD = [
+  'binary-missing',
+  'binary-too-old',
+  'flag-unknown',
+  'version-mismatch',
+  'v2-keys',
+  'downgrade-enabled',
+] as const;
+
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {
   readonly id: string;
@@ -301,6 +311,7 @@ export class LocalCluster implements Disposable {
     refuseFewerLearners(this.#record, change);
     await this.change(change);
     this.watch.forgetAnswers(this.nodes);
+    for (const node of this.nodes) node.forgetTrouble(...MENDED_BY_ETCD);
   }
 
   /** Replaces the tuning; takes effect at the next start. Throws BUSY, CLUSTER_RUNNING, LEARNER_LIMIT_TOO_LOW, and as `checkTuning`. */
@@ -310,10 +321,7 @@ export class LocalCluster implements Disposable {
     checkTuning(tuning, this.nodes.length);
     refuseFewerLearners(this.#record, { ...this.#record, tuning });
     await this.change({ tuning });
-    for (const node of this.nodes) {
-      node.forgetTrouble('flag-unknown');
-      node.forgetTrouble('memory-refused');
-    }
+    for (const node of this.nodes) node.forgetTrouble('flag-unknown', 'memory-refused');
   }
 
   /** Reads the version of the data again, unless a node runs. */

@@ -210,10 +210,11 @@ export class LocalNode {
     return fate.kind === 'running' && fate.stopping === true;
   }
 
-  /** If it ended with this trouble, it counts as stopped, because the cause is gone. */
-  forgetTrouble(trouble: Reason['trouble']): void {
+  /** If it ended with one of these troubles, it counts as stopped, because the cause may be gone. */
+  forgetTrouble(...troubles: readonly Reason['trouble'][]): void {
     const { ended } = this.notes;
-    if (this.lives || ended.kind !== 'exited' || ended.reason?.trouble !== trouble) return;
+    if (this.lives || ended.kind !== 'exited' || !troubles.some((each) => each === ended.reason?.trouble))
+      return;
     this.notes.noteFate({ kind: 'stopped' });
     this.notes.tell();
   }
