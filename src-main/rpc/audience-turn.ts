@@ -6,8 +6,10 @@ let workedMs = 0;
 
 /** After so much work the audience rests. Milliseconds. */
 const SLICE_MS = 10;
-/** How many times as long as the work the rest is. The audience's turns then take a quarter of the time at most. */
+/** How many times as long as the work the rest is. The audience's turns then take a quarter of the time. */
 const REST = 3;
+/** A machine that stalls during a turn looks like a lot of work. Milliseconds. */
+const LONGEST_REST_MS = 1000;
 
 /**
  * Resolves in a turn of the event loop that no other work for the audience has, or when `signal` aborts. Hundreds of sockets
@@ -43,7 +45,7 @@ function scheduleTurn(): void {
       scheduleTurn();
       return;
     }
-    setTimeout(scheduleTurn, REST * workedMs);
+    setTimeout(scheduleTurn, Math.min(REST * workedMs, LONGEST_REST_MS));
     workedMs = 0;
   });
 }
