@@ -9,6 +9,8 @@ import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server'
 const { input, output } = KV.method.range;
 const header = { memberId: 1n, clusterId: 1n, revision: 5n };
 const written = { createRevision: 2n, modRevision: 2n, version: 1n };
+/** A server that gives up within a second has failed, and not run out of time. Milliseconds. */
+const LATE_MS = 1200;
 
 /** Reads values of these sizes and returns how many keys were sent. An answer above `mostBytes` times out, or stops after its length. */
 async function keysSent(
@@ -29,7 +31,7 @@ async function keysSent(
     const answer = encoded(output, { header, kvs, count: BigInt(rest.length), more: rest.length > limit });
     if (answer.length > mostBytes) {
       if (way === 'begun') reply.announce(answer.length);
-      else reply.end({ code: 4, message: 'context deadline exceeded' });
+      else setTimeout(() => reply.end({ code: 4, message: 'context deadline exceeded' }), LATE_MS);
       return;
     }
     sent += kvs.length;
