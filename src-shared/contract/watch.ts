@@ -99,7 +99,7 @@ export const watchPhase = v.variant('kind', [
 export type WatchPhase = v.InferOutput<typeof watchPhase>;
 
 /** Whether a watch failed for its size. Another try would only move the same bytes again, so none is made. */
-export function isTooLarge(code: FailureCode): boolean {
+export function isOversized(code: FailureCode): boolean {
   return code === 'REQUEST_TOO_LARGE' || code === 'ANSWER_TOO_LARGE';
 }
 

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
-import { isTooLarge } from '@shared/contract/watch';
+import { isOversized } from '@shared/contract/watch';
 import { losesDeletions } from '@shared/etcd/known-bugs';
 import { Backoff, refusedWait } from '../../base/pace/backoff';
 import { rest, type Waker } from '../../base/pace/rest';
@@ -162,7 +162,7 @@ export class WatchSession implements Disposable {
       if (this.#ended.signal.aborted || this.#client.disposed) return;
       avoid = failure ? link : null;
       const mayFitInParts = failure?.code === 'ANSWER_TOO_LARGE' && !this.#inParts;
-      const isHopeless = failure !== null && isTooLarge(failure.code) && !mayFitInParts;
+      const isHopeless = failure !== null && isOversized(failure.code) && !mayFitInParts;
       if (failure?.code === 'ANSWER_TOO_LARGE') this.#inParts = true;
       if (!failure) {
         // After a gap, at a possible one, or in another history. It still counts as open, but this may repeat.

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CircleOff, CircleQuestionMark, Pause, Radio, RotateCw, TriangleAlert } from '@lucide/vue';
-import { isTooLarge, type WatchInfo } from '@shared/contract/watch';
+import { isOversized, type WatchInfo } from '@shared/contract/watch';
 import { computed } from 'vue';
 import { failureSentence, failureText } from '../../i18n/failure-text';
 import { inTurn } from '../../i18n/list';
@@ -26,7 +26,7 @@ const shown = computed(() => {
     case 'failed': {
       const { code } = phase.failure;
       const why = failureSentence(phase.failure);
-      if (isTooLarge(code))
+      if (isOversized(code))
         return { tone: 'danger', icon: CircleOff, text: t('watch.state.failed'), hint: why } as const;
       return {
         tone: 'danger',
