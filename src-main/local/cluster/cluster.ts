@@ -34,16 +34,7 @@ import { joinedCluster } from './lost-data';
 import { Runner } from './runner';
 import { stateOf } from './state';
 import type { ClusterSurroundings } from './surroundings';
-
-/** The troubles that another etcd can end. */
-const MENDED_BY_ETCD = [
-  'binary-missing',
-  'binary-too-old',
-  'flag-unknown',
-  'version-mismatch',
-  'v2-keys',
-  'downgrade-enabled',
-] as const;
+import { MENDED_BY_ETCD } from '../node/trouble';
 
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {

@@ -106,3 +106,13 @@ export function sentence({ message, fields }: LogRecord): string {
   if (error === undefined) return message;
   return `${message}: ${error.startsWith('"') ? String(JSON.parse(error)) : error}`;
 }
+
+/** The troubles that another etcd can end. */
+export const MENDED_BY_ETCD = [
+  'binary-missing',
+  'binary-too-old',
+  'flag-unknown',
+  'version-mismatch',
+  'v2-keys',
+  'downgrade-enabled',
+] as const;
