@@ -39,6 +39,9 @@ describe('quitting', () => {
     });
     return () => asked.jsonValue();
   }
+  /** Waits until the window shows the cluster. A page that is still starting can be so busy that closing it raises a question. */
+  const openWindow = async () =>
+    new ClusterView(await app.newWindow()).untilRing('the node', ({ length }) => length === 1);
   const closeWindow = () =>
     app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
 
@@ -74,11 +77,12 @@ describe('quitting', () => {
     await terminal.type("sh -c 'echo run$((1+1)); exec sleep 600'");
     await terminal.shows('run2');
     const asked = await questions();
-    await app.newWindow();
+    await openWindow();
     await app.electron.evaluate(({ BrowserWindow }) => {
       for (const window of BrowserWindow.getAllWindows().sort((a, b) => b.id - a.id)) window.close();
     });
     await expect.poll(asked).toEqual([expect.stringContaining('A terminal is still running a command')]);
+    await expect.poll(() => app.electron.windows().length).toBe(1);
     await terminal.input.focus();
     await app.page.keyboard.press('Control+C');
     await terminal.type('echo idle$((1+1))');
@@ -108,11 +112,11 @@ describe('quitting', () => {
     for (const { log } of nodesIn(home)) await rm(join(dirname(log), 'data', 'member', 'snap', 'db'));
     await app.page.getByText('Save a snapshot now').waitFor();
     const asked = await questions();
-    await app.newWindow();
+    await openWindow();
     await closeWindow();
     await expect.poll(() => app.electron.windows().length).toBe(1);
     expect(await asked()).toEqual([]);
-    await app.newWindow();
+    await openWindow();
     await app.electron.evaluate(({ app: electron }) => electron.quit());
     await expect.poll(() => app.electron.windows().length).toBe(1);
     expect(await asked()).toEqual([expect.stringContaining('the cluster demo-1 were deleted')]);
