@@ -25,7 +25,9 @@ it('a playground says that it stopped because the cluster was replaced, until it
   await node.kill();
   await rm(node.dataFolder, { recursive: true });
   node.start();
-  const notice = page.getByText('The playground stopped because the cluster was restored');
+  const notice = page.getByText(
+    'The playground stopped because the cluster was restored, or the connection leads to another cluster now',
+  );
   await notice.waitFor({ timeout: 40_000 });
   await view.click('Start the playground');
   await view.click('Stop the playground');
