@@ -163,7 +163,7 @@ export class WatchSession implements Disposable {
       avoid = failure ? link : null;
       const mayFitInParts = failure?.code === 'ANSWER_TOO_LARGE' && !this.#inParts;
       const isHopeless = failure !== null && isOversized(failure.code) && !mayFitInParts;
-      if (failure?.code === 'ANSWER_TOO_LARGE') this.#inParts = true;
+      if (mayFitInParts) this.#inParts = true;
       if (!failure) {
         // After a gap, at a possible one, or in another history. It still counts as open, but this may repeat.
         const { newest } = this.#client.lineage;

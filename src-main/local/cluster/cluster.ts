@@ -17,6 +17,7 @@ import { DataFaults } from '../membership/data-faults';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
 import { isCrash } from '../node/node-fate';
+import { MENDED_BY_ETCD } from '../node/trouble';
 import { isGone } from '../data/folders';
 import { eraseLeftovers } from '../data/leftovers';
 import { writerOf } from '../process/folder-holder';
@@ -34,7 +35,6 @@ import { joinedCluster } from './lost-data';
 import { Runner } from './runner';
 import { stateOf } from './state';
 import type { ClusterSurroundings } from './surroundings';
-import { MENDED_BY_ETCD } from '../node/trouble';
 
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {
