@@ -66,7 +66,7 @@ export function tellsOfDeadline(code: string, text: string): boolean {
 
 const early = new WeakSet<Error>();
 
-/** Notes that an error came long before its call's deadline, or on a stream, which has none. It is an answer then, whatever it says. */
+/** Notes that an error came long before its call's deadline, or on a stream, which has none. It then counts as the server's answer, not as a timeout. */
 export function markEarly(error: Error): void {
   early.add(error);
 }

@@ -4,9 +4,9 @@ let isServing = false;
 /** The time that work for the audience has taken since its last rest. Milliseconds. */
 let workedMs = 0;
 
-/** After so much work the audience rests. Milliseconds. */
+/** The engine rests after this much work for the audience. Milliseconds. */
 const SLICE_MS = 10;
-/** How many times as long as the work the rest is. The audience's turns then take a quarter of the time. */
+/** The ratio of rest to work. It leaves the audience a quarter of the time. */
 const REST = 3;
 /** A machine that stalls during a turn looks like a lot of work. Milliseconds. */
 const LONGEST_REST_MS = 1000;

@@ -68,7 +68,7 @@ describe('the nodes of a cluster', () => {
     expect(viewNodes(sampleCluster([up, up, killed]), sampleMembers(rows))[2]?.behind).toBeNull();
   });
 
-  it('do not say how far a node is behind that ran on while it hid its status', () => {
+  it('show no lag for a node that kept running while its status was hidden', () => {
     const status = sampleStatus(2, { raftIndex: '17' });
     const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { ...unreachable, status, hidStatus: true })];
     expect(viewNodes(sampleCluster([up, up, killed]), sampleMembers(rows))[2]?.behind).toBeNull();

@@ -98,7 +98,7 @@ export const watchPhase = v.variant('kind', [
 ]);
 export type WatchPhase = v.InferOutput<typeof watchPhase>;
 
-/** Whether a watch failed for its size. Another try would only move the same bytes again, so none is made. */
+/** Whether a watch failed because a message was too large. Another try would only move the same bytes again, so none is made. */
 export function isOversized(code: FailureCode): boolean {
   return code === 'REQUEST_TOO_LARGE' || code === 'ANSWER_TOO_LARGE';
 }

@@ -150,7 +150,7 @@ describe('the etcd of a cluster', () => {
     expect(await fixture.etcdctl(clusterOf(clusters, id), 'get', 'kept')).toContain('yes');
   });
 
-  it('no longer shows a trouble that another etcd may have ended', async () => {
+  it('no longer shows a trouble that the change may have fixed', async () => {
     await clusters.stop(id);
     await setFlags(['--no-such-flag']);
     await clusters.start(id);

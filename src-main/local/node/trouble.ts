@@ -107,7 +107,7 @@ export function sentence({ message, fields }: LogRecord): string {
   return `${message}: ${error.startsWith('"') ? String(JSON.parse(error)) : error}`;
 }
 
-/** The troubles that another etcd can end. */
+/** The troubles that a change of etcd can fix. */
 export const MENDED_BY_ETCD = [
   'binary-missing',
   'binary-too-old',

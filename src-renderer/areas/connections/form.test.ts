@@ -149,7 +149,7 @@ it.each([
   [{ ca: '/other.pem' }, true],
   [{ endpoints: prod.endpoints, ca: '/ca.pem' }, false],
   [{ certificate: '/me.pem', key: '/me.key' }, false],
-])('a paste of %j that changes whom TLS trusts asks for the saved password again: %s', (pasted, asks) => {
+])('after a paste of %j, the password must be typed again: %s', (pasted, asks) => {
   const form = withPasted(formOf(prod), { ...pasted, user: 'root' });
   expect('password' in problemsOf(form)).toBe(asks);
 });

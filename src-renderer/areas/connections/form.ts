@@ -26,7 +26,7 @@ export interface ConnectionForm {
   readonly password: string;
   /** The user whose password the engine keeps; '' for none. */
   readonly keptFor: string;
-  /** Set once a paste leads to other servers or trusts them. They must not get that password. */
+  /** Set once a paste changes which servers are reached or trusted. The saved password is then withheld. */
   readonly isElsewhere?: true;
   readonly ca: string;
   readonly certificate: string;
@@ -101,7 +101,7 @@ export function withPasted(form: ConnectionForm, pasted: PastedConnection): Conn
   return isElsewhere ? { ...next, isElsewhere } : next;
 }
 
-/** Whether a saved password would be sent without verification, or on the word of another CA file. */
+/** Whether a saved password would go to a server that is unverified, or verified with a different CA file. */
 function trustsOthers(before: ConnectionForm, after: ConnectionForm): boolean {
   if (before.keptFor === '' || before.skipVerify || !usesTls(before)) return false;
   return after.skipVerify || ![null, filled(before.ca)].includes(filled(after.ca));
