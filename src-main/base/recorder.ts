@@ -31,12 +31,12 @@ export interface Recorder {
 }
 
 /**
- * Runs `run` and records how it ended. Does not record a cancelled action: its outcome is unknown, or nothing was
- * sent. Also skips a result for which `isDone` returns false: nothing was done, and the command would do it.
+ * Runs `run` and records how it ended. Does not record an action that was cancelled or not sent, unless it `isPartlyDone`.
+ * Also skips a result for which `isDone` returns false: nothing was done, and the command would do it.
  */
 export async function recorded<T>(
   recorder: Recorder,
-  action: RecordedAction,
+  { isPartlyDone, ...action }: RecordedAction & { readonly isPartlyDone?: () => boolean },
   run: () => Promise<T>,
   isDone: (result: T) => boolean = () => true,
 ): Promise<T> {
@@ -46,7 +46,8 @@ export async function recorded<T>(
     return result;
   } catch (error) {
     const failure = failureOf(error);
-    if (failure.code !== 'CANCELLED' && failure.code !== 'NOT_SENT') recorder.record(action, failure);
+    const isWithdrawn = failure.code === 'CANCELLED' || failure.code === 'NOT_SENT';
+    if (!isWithdrawn || isPartlyDone?.()) recorder.record(action, failure);
     throw error;
   }
 }

@@ -194,9 +194,12 @@ export class Keys implements Disposable {
       connection,
       work: ({ signal, step, progress }) => {
         step(scope === 'all' ? 'removingAll' : 'removingExisting', {});
-        const deleted = (done: number) =>
+        let hasDeleted = false;
+        const deleted = (done: number) => {
+          hasDeleted = done > 0;
           progress({ done, total: Math.max(done, confirmed.count), unit: 'keys' });
-        return recorded(this.#options.recorder, action, async () => {
+        };
+        return recorded(this.#options.recorder, { ...action, isPartlyDone: () => hasDeleted }, async () => {
           const run = () => removeInBatches(client, removal, { signal, deleted });
           const { deleted: all, left } = await namingPermitted(client, whole(removal), run);
           return { deleted: all, count: left };

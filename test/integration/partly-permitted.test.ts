@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Job } from '@shared/contract/jobs';
 import type { KeyRange } from '@shared/contract/keys';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RecordedAction } from '../../src-main/base/recorder';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
@@ -145,6 +145,25 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
     expect(done).toMatchObject({ result: { deleted: 3, count: 0 } });
     expect(jobs.state.value.jobs.find((each) => each.id === id)?.about).toMatchObject({ only: 'permitted' });
     expect(await left()).toEqual(['dir/b1', 'dir/e1', 'dir/g1', 'dir/m1', 'dir/z']);
+  });
+
+  it('leaves a row in the etcdctl log when its deletion is cancelled after a batch', async () => {
+    as('ann');
+    const within = [span('dir/a', 'dir/b'), span('dir/d', 'dir/e')];
+    const confirmed = await keys.countPrefix(connection, { prefix, within });
+    const cancel = new AbortController();
+    vi.spyOn(jobs, 'run').mockImplementationOnce((job) =>
+      jobs.run({
+        ...job,
+        work: (context) =>
+          job.work({ ...context, signal: cancel.signal, progress: (now) => now?.done && cancel.abort() }),
+      }),
+    );
+    const before = told.length;
+    keys.removePrefixInBatches(connection, { prefix, within, confirmed, scope: 'existing' });
+    await until('the deletion is in the log', () => told.length > before);
+    expect(told.at(-1)?.command.words).toEqual(['txn']);
+    expect(await left()).toEqual(['dir/b1', 'dir/d1', 'dir/e1', 'dir/g1', 'dir/m1', 'dir/z']);
   });
 
   it('loses nothing outside of its prefix, whatever ranges are named', async () => {

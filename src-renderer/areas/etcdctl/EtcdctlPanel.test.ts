@@ -83,6 +83,12 @@ describe('the command log', () => {
     expect(lines()[0]?.get('[role="img"]').attributes('aria-label')).toMatch(/^It is not known/);
   });
 
+  it('says that a cancelled deletion has done a part of its work', async () => {
+    rows.value = [row(0, { failure: { code: 'CANCELLED', data: { action: 'removePrefix' } } })];
+    const { lines } = await show();
+    expect(lines()[0]?.get('[role="img"]').attributes('aria-label')).toBe('Stopped before it had finished');
+  });
+
   it('tells keyboard users why the command in the active row failed', async () => {
     const { lines } = await show();
     const outcome = () => lines()[1]?.get('[aria-label^="Failed: "]');

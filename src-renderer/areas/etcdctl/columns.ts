@@ -26,6 +26,7 @@ export function useCommandColumns(): ListColumns<CommandColumn> {
 /** How a command ended, as a sentence. */
 export function resultWords({ failure }: CommandRow): string {
   if (!failure) return t('etcdctl.ok');
+  if (failure.code === 'CANCELLED' || failure.code === 'NOT_SENT') return t('etcdctl.partlyDone');
   const { what } = failureText(failure);
   return failure.code === 'OUTCOME_UNKNOWN' ? what : t('etcdctl.failed', { what });
 }

@@ -14,6 +14,7 @@ export default {
   droppedHint: 'The last 2,000 commands or 8 MiB are kept, for as long as the app runs.',
   ok: 'Succeeded',
   failed: 'Failed: {what}',
+  partlyDone: 'Stopped before it had finished',
   notRunnable: 'cannot be run',
   deletesMore: 'deletes newer keys too',
   oldEndpoints: 'old endpoints',
