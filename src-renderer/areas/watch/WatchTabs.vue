@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Plus, X } from '@lucide/vue';
-import type { WatchInfo } from '@shared/contract/watch';
+import { isOversized, type WatchInfo } from '@shared/contract/watch';
 import { nextTick, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
@@ -29,7 +29,9 @@ function nameOf({ range, options: { types } }: WatchInfo): string {
 /** The state in a word, when it is known and not simply live. */
 function stateOf({ phase, paused, gap }: WatchInfo): string {
   if (stale) return '';
-  if (phase.kind === 'failed' || phase.kind === 'resuming') return t(`watch.tabState.${phase.kind}`);
+  if (phase.kind === 'failed')
+    return t(`watch.tabState.${isOversized(phase.failure.code) ? 'stopped' : 'refused'}`);
+  if (phase.kind === 'resuming') return t('watch.tabState.resuming');
   if (paused) return t('watch.tabState.paused');
   if (phase.kind !== 'live') return t('watch.tabState.behind');
   return gap === null ? '' : t(`watch.gap.${gap}`);

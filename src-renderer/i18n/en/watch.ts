@@ -34,7 +34,13 @@ export default {
   open: 'New watch…',
   tabs: 'Watches',
   tab: { all: 'Everything', prefix: '{key}…', key: '{key}' },
-  tabState: { resuming: 'resuming', paused: 'paused', failed: 'stopped', behind: 'catching up' },
+  tabState: {
+    resuming: 'resuming',
+    paused: 'paused',
+    stopped: 'stopped',
+    refused: 'refused',
+    behind: 'catching up',
+  },
   rate: '{n}/s',
   rateHint: 'Changes in the last second. {n} in all.',
   gap: { compacted: 'compacted', uncertain: 'may lack deletions', 'other-history': 'other history' },
@@ -65,7 +71,7 @@ export default {
     heldHint: 'The rest stays in etcd and is fetched when you resume, unless it is compacted before that.',
     failed: 'stopped',
     refused: 'refused, retrying',
-    retries: 'Quorate tries again every 30 seconds or sooner, and resumes where the watch stopped.',
+    retries: 'Quorate keeps trying, and resumes where the watch stopped.',
     denied: 'no permission',
     slowHint:
       'A file or an alert is slower than the changes. The rest waits in etcd, unless it is compacted first.',
