@@ -21,10 +21,14 @@ const unfinished = computed(() => [
   ...(deletes ? incompleteCopiesOf(keys, jobs.all) : []),
 ]);
 const losesKeys = computed(() => deletes && unfinished.value.some(({ kind }) => kind === 'duplicateFolder'));
+const title = computed(() => {
+  const runs = unfinished.value.some(({ status }) => status.state === 'running');
+  return t(runs ? 'jobs.unfinished' : 'jobs.incompleteCopy', {}, unfinished.value.length);
+});
 </script>
 
 <template>
-  <UiBanner v-if="unfinished.length > 0" tone="warn" :title="t('jobs.unfinished', {}, unfinished.length)">
+  <UiBanner v-if="unfinished.length > 0" tone="warn" :title="title">
     <ul class="my-1 list-disc pl-4 break-words">
       <li v-for="job in unfinished" :key="job.id">
         {{ titleOf(job) }}

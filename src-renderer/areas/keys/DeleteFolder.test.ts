@@ -222,17 +222,17 @@ describe('the deletion of a folder', () => {
       step: null,
       status,
     });
-    const warns = async (...all: Job[]) => {
+    const warning = async (...all: Job[]) => {
       await tell(...all);
-      return wrapper.text().includes('A job is not complete');
+      return /A \w+ is not complete/.exec(wrapper.text())?.[0] ?? null;
     };
     const cancelled = copy({ state: 'cancelled', endedAt });
-    expect(await warns(copy({ state: 'running', cancelling: false }))).toBe(true);
-    expect(await warns(copy({ state: 'running', cancelling: false }, '/other/'))).toBe(false);
-    expect(await warns(cancelled)).toBe(true);
-    expect(await warns(cancelled, copy({ state: 'done', endedAt, result: { copied: 1, count: 0 } }))).toBe(
-      false,
-    );
+    expect(await warning(copy({ state: 'running', cancelling: false }))).toBe('A job is not complete');
+    expect(await warning(copy({ state: 'running', cancelling: false }, '/other/'))).toBeNull();
+    expect(await warning(cancelled)).toBe('A copy is not complete');
+    expect(
+      await warning(cancelled, copy({ state: 'done', endedAt, result: { copied: 1, count: 0 } })),
+    ).toBeNull();
   });
 
   it('of more than 10,000 keys is a job: its progress, its cancel, and what was and was not deleted', async () => {

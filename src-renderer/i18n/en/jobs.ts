@@ -23,6 +23,7 @@ export default {
   noSteps: 'No steps yet',
   droppedSteps: '{n} earlier step is no longer kept | {n} earlier steps are no longer kept',
   unfinished: 'A job is not complete | {n} jobs are not complete',
+  incompleteCopy: 'A copy is not complete | {n} copies are not complete',
   unfinishedText: 'If you continue now, the result may be incomplete.',
   unfinishedLost: 'If you continue now, you may lose keys that have not been copied.',
   noQuorum: 'Waiting for a leader: the cluster has no quorum.',
