@@ -74,7 +74,7 @@ export default {
       'The first run takes Raft snapshots all the time, which slows writes until the nodes restart. Without a snapshot, etcd 3.7 could not start with this data later.',
     v2: 'etcd {version} does not start with v2 keys',
     v2Why:
-      'The v2 API is enabled in this cluster. If you wrote keys with it, keep the current etcd, or restore a snapshot into a new cluster. A snapshot has only the v3 keys.',
+      'The v2 API is enabled in this cluster. If you wrote keys with it, keep the current etcd. To update without the v2 keys, save a snapshot and restore it first: it has only the v3 keys.',
     flags: 'etcd {version} does not know some of the extra flags',
     flagsBack:
       'Going back to etcd {version} also restores the flags that it ran with. Any later changes to the flags are lost.',
