@@ -341,7 +341,7 @@ describe('the story of a cluster', () => {
 
   it('does not say that no node is up, because a learner may be', () => {
     const [, standing] = useStoryLines()({ kind: 'no-leader', cause: null }, quorumState(3, 0));
-    expect(standing?.text).toBe('No voting member is up');
+    expect(standing?.text).toBe('No voting member is serving requests');
   });
 
   it('distinguishes a stopped cluster from a crashed one', () => {

@@ -154,7 +154,7 @@ export default {
     links:
       'A quorum takes {needed} of {voters}: heal the links, and start or resume {n} more node | A quorum takes {needed} of {voters}: heal the links, and start or resume {n} more nodes',
     tooFew: '{up} of {voters} up, {needed} needed: the nodes in Quorate are too few for a quorum',
-    none: 'No voting member is up',
+    none: 'No voting member is serving requests',
     leaderless: '{up} of {voters} up, enough to elect a leader once they reach each other in time',
     stalled: '{nodes} is stalled and does not count | {nodes} are stalled and do not count',
     notJoined:
