@@ -3,7 +3,7 @@ import type { Component, ComputedRef } from 'vue';
 import type { Connection } from '../connection/current';
 import type { MenuItem } from '../ui/overlays/menu';
 import type { MemberView } from './nodes';
-import type { RingVacancy } from './vacancy';
+import type { Vacancy } from './vacancy';
 
 /** A word beside a cluster's name; `hint` explains it. */
 export interface HeaderBadge {
@@ -60,7 +60,7 @@ export interface ClusterParts {
   /** What disturbs the way from one member to another, by their names; null for nothing that is known. */
   readonly linkTrouble: (from: string, to: string) => LinkWords | null;
   /** Why the ring has no leader; null while somebody leads. */
-  readonly vacancy: RingVacancy | null;
+  readonly vacancy: Vacancy | null;
   /** The election that is just over; null for none. */
   readonly elected: NewElection | null;
   readonly members: readonly MemberView[];

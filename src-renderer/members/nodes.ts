@@ -144,6 +144,17 @@ export function quorumOfNodes(
   return { ...quorumState(voters, up + helping, others - helping, all + helping), ...assumed };
 }
 
+/** Whether too few voters run and reach each other to have a leader. That is known even when none of them answers. */
+export function lacksQuorum(nodes: readonly NodeView[], { needed, untold }: Quorum): boolean {
+  const able = nodes.filter((view) => isVoter(view) && isRunningNode(view) && !view.isCutOff);
+  return able.length + untold < needed;
+}
+
+/** Whether a node's process lives and is not paused. */
+export function isRunningNode({ node, role }: NodeView): boolean {
+  return isAlive(node) && role !== 'paused';
+}
+
 /** Whether the others cannot reach a node, so that it elects no leader with them. */
 function isShutOut(state: NodeState): boolean {
   return state.kind === 'unhealthy' && state.reason.trouble === 'peer-port-taken';

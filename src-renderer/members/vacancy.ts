@@ -10,14 +10,15 @@ import { quorumOf } from '@shared/etcd/quorum';
 
 /**
  * What is known where no member is known to lead. `none`: members that answer know of no leader. `noneKnown`: the same, but
- * the others are enough to have one. `silent`: they name one that does not answer. `unknown`: no member tells.
+ * the others are enough to have one. `silent`: they name one that does not answer. `unknown`: no member tells. `noQuorum`: too few
+ * local nodes are up to elect a leader.
  */
-export type Vacancy = 'none' | 'noneKnown' | 'silent' | 'unknown';
+export type Vacancy = 'none' | 'noneKnown' | 'silent' | 'unknown' | 'noQuorum';
 
-/** The same for the middle of the ring. `noQuorum`: too few members are up to elect a leader. */
-export type RingVacancy = Vacancy | 'noQuorum';
+/** The vacancy by the members' answers alone. */
+type ToldVacancy = Exclude<Vacancy, 'noQuorum'>;
 
-export function vacancyOf(state: MembersState | null): Vacancy {
+export function vacancyOf(state: MembersState | null): ToldVacancy {
   const rows = state?.rows ?? [];
   const vacancy = asTold(rows);
   const voters = votersOf(state) ?? [];
@@ -27,7 +28,7 @@ export function vacancyOf(state: MembersState | null): Vacancy {
   return vacancy === 'none' && unheard.length >= quorumOf(voters.length) ? 'noneKnown' : vacancy;
 }
 
-function asTold(rows: readonly MemberRow[]): Vacancy {
+function asTold(rows: readonly MemberRow[]): ToldVacancy {
   if (knowsOnlyLearners(rows)) return 'unknown';
   const told = rows.flatMap(({ status, failure }) =>
     // A member whose term cannot be true tells nothing.

@@ -5,7 +5,8 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import type { ClusterKind, HeaderBadge } from '../../members/cluster-kind';
 import { useMembers } from '../../members/members';
-import { vacancyOf, type RingVacancy } from '../../members/vacancy';
+import { lacksQuorum } from '../../members/nodes';
+import { vacancyOf, type Vacancy } from '../../members/vacancy';
 import BelowStory from './BelowStory.vue';
 import ClusterButtons from './ClusterButtons.vue';
 import { menuOfCluster, useClusterActions } from './cluster-actions';
@@ -44,8 +45,9 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
   const story = computed(() =>
     cluster.value ? tellStory(cluster.value, nodes.value, quorum.value, named.value) : null,
   );
-  const vacancy = computed((): RingVacancy | null => {
+  const vacancy = computed((): Vacancy | null => {
     if (quorum.value.kind === 'lost') return 'noQuorum';
+    if (story.value?.kind === 'no-leader' && lacksQuorum(nodes.value, quorum.value)) return 'noQuorum';
     return named.value || !members.state ? null : vacancyOf(members.state);
   });
   /** The nodes run, and tell the rest only to users. */

@@ -2,8 +2,8 @@ import type { FailureCode } from '@shared/contract/base/failures';
 import { groupsOf } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
 import type { NodeState, Trouble } from '@shared/contract/nodes';
-import { isAlive, isDataDamaged, isDataGone } from '@shared/local/running';
-import type { NodeView } from '../../members/nodes';
+import { isDataDamaged, isDataGone } from '@shared/local/running';
+import { isRunningNode, type NodeView } from '../../members/nodes';
 import type { Quorum } from '../../members/quorum';
 import { isVoter } from '../../members/role';
 
@@ -12,7 +12,7 @@ export type Obstacle = { readonly kind: 'data' } | { readonly kind: 'links'; rea
 
 /** How many more voters must run before an election can succeed. Those outside Quorate count as running. */
 export function missingVoters(nodes: readonly NodeView[], { needed, untold }: Quorum): number {
-  const running = nodes.filter((view) => isVoter(view) && isAlive(view.node) && view.role !== 'paused');
+  const running = nodes.filter((view) => isVoter(view) && isRunningNode(view));
   return Math.max(0, needed - untold - running.length);
 }
 

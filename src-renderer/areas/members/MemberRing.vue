@@ -16,7 +16,7 @@ import type { MenuItem } from '../../ui/overlays/menu';
 import UiContextMenu from '../../ui/overlays/UiContextMenu.vue';
 import type { ClusterKind, LinkWords, NewElection } from '../../members/cluster-kind';
 import { stateWord, type MemberView } from '../../members/nodes';
-import type { RingVacancy } from '../../members/vacancy';
+import type { Vacancy } from '../../members/vacancy';
 import { figuresHintOf, figuresOf, termOf } from './card-figures';
 import { layoutRing, nextNode, roomNeeded, type Point } from './ring';
 import { useRingDrag } from './ring-drag';
@@ -30,7 +30,7 @@ const { members, chosen, label, vacancy, elected, toolbar, menuOf, linkTrouble, 
   chosen: string | null;
   label: string;
   /** Why there is no leader; null while somebody leads. */
-  vacancy: RingVacancy | null;
+  vacancy: Vacancy | null;
   /** The election that is just over; null for none. */
   elected: NewElection | null;
   /** At the card under the pointer, or at the chosen one while the keyboard is in the ring; see `ClusterKind`. */

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import type { LinkWords, NewElection } from '../../members/cluster-kind';
 import { leaderOf, type MemberView } from '../../members/nodes';
 import { serves } from '../../members/role';
-import type { RingVacancy } from '../../members/vacancy';
+import type { Vacancy } from '../../members/vacancy';
 import { useApplied } from './applied';
 import { linkBetween, type Link, type Point, pointOn, type RingLayout } from './ring';
 import RingHub from './RingHub.vue';
@@ -13,7 +13,7 @@ const { layout, members, vacancy, elected, linkTrouble, line } = defineProps<{
   layout: RingLayout;
   members: readonly MemberView[];
   /** Why there is no leader; null while somebody leads. */
-  vacancy: RingVacancy | null;
+  vacancy: Vacancy | null;
   /** The election that is just over; null for none. */
   elected: NewElection | null;
   /** See `ClusterParts`. */

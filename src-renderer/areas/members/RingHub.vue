@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import type { NewElection } from '../../members/cluster-kind';
 import type { MemberView } from '../../members/nodes';
-import type { RingVacancy } from '../../members/vacancy';
+import type { Vacancy } from '../../members/vacancy';
 import { formatMs, formatNumber } from '../../words/format';
 import { termOf } from './card-figures';
 
@@ -13,7 +13,7 @@ const { radius, members, vacancy, elected } = defineProps<{
   radius: number;
   members: readonly MemberView[];
   /** Why there is no leader; null while somebody leads. */
-  vacancy: RingVacancy | null;
+  vacancy: Vacancy | null;
   elected: NewElection | null;
 }>();
 

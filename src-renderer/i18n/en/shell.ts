@@ -70,6 +70,7 @@ export default {
       noneKnown: 'no leader known',
       silent: 'leader silent',
       unknown: 'leader unknown',
+      noQuorum: 'no leader',
     },
     vacantHint: {
       none: 'The members that answer know of no leader: writes wait or are refused',
@@ -77,6 +78,7 @@ export default {
         'The members that answer know of no leader. They may be cut off, and the others may have one.',
       silent: 'The members that answer still name a leader, which does not answer',
       unknown: 'No voting member says who leads',
+      noQuorum: 'Too few nodes are running and connected to elect a leader: writes wait or are refused',
     },
     alarm: 'alarm {alarms}',
     diverged: 'data differs',

@@ -94,6 +94,15 @@ test('a leader that is paused leads no more, even while the others still name it
   expect(bar.text()).toContain('leader silent');
 });
 
+test('a lone node that does not answer is known to have no leader, but two of three may have one', () => {
+  connection.remote = null;
+  const silent = { ...sampleMembers(rowsWith({ ...unreachable, status: null })), leader: null };
+  connection.cluster = sampleCluster([up, killed, killed]);
+  expect(show(silent).text()).toContain('no leader');
+  connection.cluster = sampleCluster([up, up, killed]);
+  expect(show(silent).text()).toContain('leader unknown');
+});
+
 test('a link on which one has to wait is said to be slow', () => {
   expect(show(sampleMembers(rowsWith({ roundTripMs: 399 }))).text()).not.toContain('slow');
   expect(show(sampleMembers(rowsWith({ roundTripMs: 2130 }))).text()).toMatch(/slow link, rtt 2\.13 ?s/);

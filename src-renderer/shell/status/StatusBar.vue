@@ -10,7 +10,7 @@ import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
 import { isSlowLink } from '../../members/figures';
 import { formatBytes, formatMs, formatNumber, formatQuota, formatUsed } from '../../words/format';
 import { useMembers } from '../../members/members';
-import { leaderNamed, viewNodes } from '../../members/nodes';
+import { lacksQuorum, leaderNamed, quorumOfNodes, viewNodes } from '../../members/nodes';
 import { isVoter } from '../../members/role';
 import { useConnection } from '../../connection/current';
 import { conditionOf, unaskedVoters } from '../../members/remote-members';
@@ -22,17 +22,19 @@ import { expectedOf, expectedOfRemote, summarise, type Summary } from './summary
 /** What is true now of what the window is connected to, in one line. */
 const connection = useConnection();
 const members = useMembers();
-const summary = computed(() => {
+const summary = computed((): Summary | null => {
   const { cluster } = connection;
   if (cluster) {
     const { state } = members;
-    const leader = leaderNamed(viewNodes(cluster, state), state);
+    const nodes = viewNodes(cluster, state);
+    const leader = leaderNamed(nodes, state);
     // A node that was removed while it was cut off still answers, and a paused one takes a while to miss a call.
     const absent = cluster.nodes.flatMap((node) =>
       node.isRemoved || node.state.kind === 'paused' ? node.clientUrl : [],
     );
     const rows = state?.rows.filter(({ endpoint }) => !absent.includes(endpoint)) ?? [];
-    return summarise(expectedOf(cluster), state && { ...state, rows, leader });
+    const told = summarise(expectedOf(cluster), state && { ...state, rows, leader });
+    return lacksQuorum(nodes, quorumOfNodes(nodes, state, cluster)) ? { ...told, vacancy: 'noQuorum' } : told;
   }
   if (!connection.remote) return null;
   return summarise(expectedOfRemote(members.state), members.state);
