@@ -100,17 +100,15 @@ const hasRoom = computed(() => {
     );
   return corrupt.value.length === 0 && Boolean(state?.list) && started.value.every(isHalfEmpty);
 });
-const sizeText = (bytes: number | null, quota: number | null) =>
-  bytes !== null && isLimit(quota) ? formatUsed(bytes, quota) : bytesText(bytes);
 const space = computed(() => {
   const { dbSizeInUse = null, quota = null } = fullestOf(members.value) ?? {};
   // The quota of another member would contradict the alarm.
   const isOfSilent = noSpace.value.some(({ alarm }) =>
     silent.value.some((each) => each.memberId === alarm.memberId),
   );
-  return isLimit(quota) && !isOfSilent
-    ? t('members.alarm.inUseOf', { inUse: sizeText(dbSizeInUse, quota), quota: formatQuota(quota) })
-    : t('members.alarm.inUse', { inUse: bytesText(dbSizeInUse) });
+  if (!isLimit(quota) || isOfSilent) return t('members.alarm.inUse', { inUse: bytesText(dbSizeInUse) });
+  const inUse = dbSizeInUse === null ? bytesText(null) : formatUsed(dbSizeInUse, quota);
+  return t('members.alarm.inUseOf', { inUse, quota: formatQuota(quota) });
 });
 
 type Target = Parameters<typeof engine.members.compact>[0];
@@ -217,12 +215,10 @@ function disarm(): void {
           </UiButton>
         </AlarmStep>
         <AlarmStep
-          v-for="{ endpoint, name, dbSize, dbSizeInUse, quota } in voters"
+          v-for="{ endpoint, name, dbSize, dbSizeInUse } in voters"
           :key="endpoint"
           :text="t('members.alarm.defragmentStep', { member: namesOf([{ name }]) })"
-          :detail="
-            t('members.alarm.size', { size: sizeText(dbSize, quota), inUse: sizeText(dbSizeInUse, quota) })
-          "
+          :detail="t('members.alarm.size', { size: bytesText(dbSize), inUse: bytesText(dbSizeInUse) })"
           :is-taken="taken.has(`defragment ${endpoint}`)"
         >
           <UiButton size="sm" :busy="busy(`defragment ${endpoint}`)" @click="defragment(endpoint)">
