@@ -13,7 +13,7 @@ export default {
   },
   refresh: {
     title: 'Member status',
-    text: 'How often each healthy member is asked for its status. A member that hangs can look healthy for that long.',
+    text: 'How often each healthy member is asked for its status. A member that hangs can look healthy for that long, plus a few seconds.',
     label: 'Refresh interval',
     invalid: 'Type a whole number from {min} to {max} ms.',
   },
