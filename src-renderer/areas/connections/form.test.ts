@@ -153,3 +153,11 @@ it.each([
   const form = withPasted(formOf(prod), { ...pasted, user: 'root' });
   expect('password' in problemsOf(form)).toBe(asks);
 });
+
+it.each([
+  ['https://c:2379', false],
+  ['http://a:2379', true],
+  ['https://a:2379 http://b:2379', true],
+])('after %s is typed into a TLS connection, the password must be typed again: %s', (endpoints, asks) => {
+  expect('password' in problemsOf({ ...formOf(prod), endpoints })).toBe(asks);
+});

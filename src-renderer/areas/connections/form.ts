@@ -26,6 +26,8 @@ export interface ConnectionForm {
   readonly password: string;
   /** The user whose password the engine keeps; '' for none. */
   readonly keptFor: string;
+  /** Set when that password was saved for TLS endpoints only. It is withheld once one of them has no TLS. */
+  readonly wasEncrypted?: true;
   /** Set once a paste changes which servers are reached or trusted. The saved password is then withheld. */
   readonly isElsewhere?: true;
   readonly ca: string;
@@ -36,7 +38,7 @@ export interface ConnectionForm {
   /** null while the field is empty. */
   readonly roundTripMs: TypedNumber;
 }
-export type FormField = Exclude<keyof ConnectionForm, 'keptFor' | 'isElsewhere'>;
+export type FormField = Exclude<keyof ConnectionForm, 'keptFor' | 'wasEncrypted' | 'isElsewhere'>;
 
 /** What is wrong with some of the fields. */
 export type FormProblems = Readonly<Partial<Record<FormField, Words>>>;
@@ -75,6 +77,7 @@ export function formOf({
     user: user ?? '',
     password: '',
     keptFor: hasPassword && user !== null ? user : '',
+    ...(hasPassword && endpoints.every(anySecure) && { wasEncrypted: true }),
     ca: tls.ca ?? '',
     certificate: tls.certificate ?? '',
     key: tls.key ?? '',
@@ -126,7 +129,8 @@ export function problemsOf(form: ConnectionForm): FormProblems {
   }
   if (form.user.trim() === '' && form.password !== '')
     problems.user = { key: 'connections.form.userMissing', named: {} };
-  if (form.isElsewhere && usesKept(form))
+  const losesTls = form.wasEncrypted && 'endpoints' in read && !read.endpoints.every(anySecure);
+  if ((form.isElsewhere ?? losesTls) && usesKept(form))
     problems.password = { key: 'connections.form.passwordElsewhere', named: {} };
   const { certificate, key } = tlsOf(form);
   if (certificate !== null && key === null) problems.key = { key: 'connections.form.keyMissing', named: {} };
