@@ -270,12 +270,6 @@ describe('the watch area', () => {
     expect(badge.attributes('aria-description')).toContain('http://e1 knows of no leader');
   });
 
-  it('does not say on its tab that a watch has stopped while it is tried again', () => {
-    const failure: FailureValue = { code: 'PASSWORD_MISSING', data: { user: 'ann' } };
-    state.value = { watches: [watchOf('a', { phase: { kind: 'failed', failure } })] };
-    expect(area().get('[role="tab"]').text()).toContain('refused');
-  });
-
   it('says what is missing: events that were compacted, dropped, or did not fit on the disk', () => {
     const file = { path: '/f', events: 9, bytes: 90, droppedBefore: 2 };
     const files: WatchInfo['files'] = [

@@ -5,6 +5,7 @@ import { effectScope } from 'vue';
 import { provideRemedies } from '../../ui/remedy';
 import { watchOf } from './watch.fixture';
 import WatchState from './WatchState.vue';
+import WatchTabs from './WatchTabs.vue';
 
 it('a watch that was refused offers what helps, and a live one offers nothing', async () => {
   const run = vi.fn();
@@ -22,14 +23,20 @@ it('a watch that was refused offers what helps, and a live one offers nothing', 
   expect(run).toHaveBeenCalledOnce();
 });
 
-it.each<[FailureValue, string]>([
-  [{ code: 'PASSWORD_MISSING', data: { user: 'ann' } }, 'refused, retrying'],
-  [{ code: 'ANSWER_TOO_LARGE', data: { endpoint: 'http://a:1', action: 'Watch', limitMib: 64 } }, 'stopped'],
-])('a watch says whether it is tried again after %j', (failure, text) => {
+it.each<[FailureValue, string, string]>([
+  [{ code: 'PASSWORD_MISSING', data: { user: 'ann' } }, 'refused, retrying', 'refused'],
+  [
+    { code: 'ANSWER_TOO_LARGE', data: { endpoint: 'http://a:1', action: 'Watch', limitMib: 64 } },
+    'stopped',
+    'stopped',
+  ],
+])('a watch and its tab say whether it is tried again after %j', (failure, text, word) => {
   const watch = watchOf('a', { phase: { kind: 'failed', failure } });
   expect(
     mount(WatchState, { props: { watch, stale: false } })
       .get('[role=status]')
       .text(),
   ).toBe(text);
+  const tabs = mount(WatchTabs, { props: { watches: [watch], current: 'a', panel: 'log', stale: false } });
+  expect(tabs.get('[role=tab]').text()).toContain(word);
 });
