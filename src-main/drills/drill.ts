@@ -155,11 +155,8 @@ export class Drill implements Disposable {
     const isWhole = isRunning();
     if (isWhole) await workload.stop();
     const { timeline } = subject;
-    this.#seen = {
-      ...this.#seen,
-      picture: timelineSvg(timeline),
-      stories: timeline.stories.map((story) => timeline.withClients(story)),
-    };
+    const stories = timeline.stories.map((story) => timeline.withClients(story));
+    this.#seen = { ...this.#seen, stories, picture: timelineSvg(timeline) };
     const report = reportOf(this.#state.value, isWhole ? workload.state.value.run : null, timeline);
     this.#tell({ phase: { kind: 'ended', report } });
   }

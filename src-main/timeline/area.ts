@@ -27,9 +27,9 @@ export function timelineArea({ timelines, recordings }: Needs, os: Implementer['
     rows: os.rows.handler(({ input }) => moments.rows(input)),
     find: os.find.handler(({ input }) => find(moments.source(input.view), input.at)),
     picture: os.picture.handler(({ input }) => moments.source(input.view).timeline.picture(input)),
-    story: os.story.handler(({ input: { view, which } }) => {
+    story: os.story.handler(async ({ input: { view, which } }) => {
       const { timeline } = moments.source(view);
-      const { stories } = timeline;
+      const stories = await timeline.recentStories();
       const wanted = 'index' in which ? which.index : stories.findLastIndex(({ from }) => from <= which.at);
       const index = Math.max(0, Math.min(wanted, stories.length - 1));
       const story = stories[index];

@@ -1,7 +1,7 @@
 import { CLUSTER } from '@shared/contract/moments';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { setBack } from '../base/pace/set-back';
-import { killed, momentsOf, type Scene, wins } from '../raft/moments.fixture';
+import { killed, momentsOf, type Scene, stands, wins } from '../raft/moments.fixture';
 import { Timeline } from './timeline';
 
 function timelineOf(scene: Scene): Timeline {
@@ -20,6 +20,50 @@ it('a moment that comes late takes its place, in the stories too', () => {
   expect(late.stories).toEqual(timelineOf(FAILOVER).stories);
   expect(late.rows(9, 10)).toMatchObject([{ what: killed, after: 997_000 }]);
 });
+
+it('a large timeline takes new moments while it retells its stories', async () => {
+  const scene: Scene = [...wins(0, 'a', 'b', 2), ...wins(2200, 'b', 'c', 3), ...terms(5000)];
+  const timeline = timelineOf([...scene, [1000, 'a', killed]]);
+  const told = timeline.recentStories();
+  for (const moment of momentsOf(wins(9000, 'c', 'b', 6000))) timeline.add(moment);
+  expect(await told).toEqual(
+    timelineOf([...FAILOVER, ...terms(5000), ...wins(9000, 'c', 'b', 6000)]).stories,
+  );
+});
+
+it('a large timeline rests before it retells again, and then says that it has changed', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const timeline = timelineOf([...wins(0, 'a', 'b', 2), ...terms(5000), ...wins(2200, 'b', 'c', 3)]);
+  const before = structuredClone(await timeline.recentStories());
+  for (const moment of momentsOf([[1000, 'a', killed]])) timeline.add(moment);
+  expect(await timeline.recentStories()).toEqual(before);
+  const { version } = timeline;
+  vi.runAllTimers();
+  expect(timeline.version).toBeGreaterThan(version);
+  expect(await timeline.recentStories()).toEqual(timelineOf([...FAILOVER, ...terms(5000)]).stories);
+});
+
+// A round has four moments, so each shift cuts it in another place.
+it.each([0, 1, 2, 3])(
+  'a full timeline still knows how many voters a candidate has asked (shift %d)',
+  (shift) => {
+    const before: Scene = Array.from({ length: shift }, () => [500, 'c became follower at term 2']);
+    const rounds = Array.from({ length: 13_000 }, (_, round) => stands(2000 + round, 'c', 3 + round)).flat();
+    const timeline = timelineOf([
+      ...wins(0, 'a', 'b', 2),
+      ...before,
+      [1000, 'a', killed],
+      [1001, 'b', killed],
+      ...rounds,
+    ]);
+    expect(timeline.dropped).toBeGreaterThan(0);
+    const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
+    expect(facts.filter(({ kind }) => kind === 'no-quorum')).toEqual([
+      { kind: 'no-quorum', together: 1, voters: 3 },
+    ]);
+  },
+);
 
 it('a name that is learnt late is used in earlier moments', () => {
   const timeline = timelineOf([[1, 'raft.node: b elected leader a at term 2']]);

@@ -5,10 +5,10 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { setBack } from '../base/pace/set-back';
 import { withName } from '../raft/log-reader';
-import { Narrator } from '../raft/narrator';
 import { Clients, earlier } from './clients';
 import { countUpTo, insert } from './in-order';
 import { Lane } from './lane';
+import { Narration } from './narration';
 
 /** Moments that a live timeline keeps. An election of three nodes has about 25. */
 const CAPACITY = 50_000;
@@ -31,8 +31,10 @@ export class Timeline {
   #moments: Moment[] = [];
   /** How far the moments were moved back with the clock. */
   #setBack = setBack.look();
-  /** Has heard all moments; null after one came late. */
-  #narrator: Narrator | null = new Narrator();
+  readonly #narration = new Narration(
+    () => this.#moments,
+    () => this.#changed(),
+  );
 
   /** `end` is when a recording ends; a live timeline has none. */
   constructor(end: number | null = null) {
@@ -54,8 +56,8 @@ export class Timeline {
     const lane = this.#laneOf(moment.node);
     if (!lane) return;
     lane.add(moment);
-    if (insert(this.#moments, moment)) this.#narrator?.hear(moment);
-    else this.#narrator = null;
+    if (insert(this.#moments, moment)) this.#narration.append(moment);
+    else this.#narration.invalidate();
     if (this.#end === null && this.#moments.length > CAPACITY) this.#dropOldest();
     this.#changed();
   }
@@ -92,7 +94,7 @@ export class Timeline {
     const isDetailed = last - first <= MOST_DETAILED;
     const votes = isDetailed ? this.#moments.slice(first, last).filter(isVote) : [];
     const stories = isDetailed
-      ? this.stories.filter(({ from, to }) => from < frame.to && (to ?? Infinity) > frame.from)
+      ? this.#narration.soFar.filter(({ from, to }) => from < frame.to && (to ?? Infinity) > frame.from)
       : [];
     const most = Math.floor(MOST_FLAGS / this.#lanes.size);
     const marks = [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame, most)), ...votes];
@@ -109,11 +111,12 @@ export class Timeline {
 
   /** The oldest first, without what they cost the clients: see `withClients`. */
   get stories(): readonly Story[] {
-    if (!this.#narrator) {
-      this.#narrator = new Narrator();
-      for (const moment of this.#moments) this.#narrator.hear(moment);
-    }
-    return this.#narrator.stories;
+    return this.#narration.all;
+  }
+
+  /** The same for a window, without blocking. A large timeline may return older stories, and changes when it has newer ones. */
+  recentStories(): Promise<readonly Story[]> {
+    return this.#narration.recent();
   }
 
   /** Adds what the clients saw, if a workload ran then. */
@@ -147,19 +150,17 @@ export class Timeline {
     return this.#lanes.get(node);
   }
 
-  /** Keeps each node's last moment of each kind, which tell what it has been since. */
+  /** Keeps each node's last moment of each topic, which tell what it has been since. */
   #dropOldest(): void {
     const old = this.#moments.slice(0, CAPACITY / 5);
-    const kept = new Set(
-      new Map(old.map((moment) => [`${moment.what.kind} ${moment.node}`, moment])).values(),
-    );
+    const kept = new Set(new Map(old.map((moment) => [topicOf(moment), moment])).values());
     this.dropped += old.length - kept.size;
     this.#replace([...old.filter((moment) => kept.has(moment)), ...this.#moments.slice(old.length)]);
   }
 
   #replace(moments: Moment[]): void {
     this.#moments = moments;
-    this.#narrator = null;
+    this.#narration.invalidate();
     this.#lanes.clear();
     for (const moment of moments) this.#laneOf(moment.node)?.add(moment);
   }
@@ -168,6 +169,11 @@ export class Timeline {
     this.version++;
     this.#listeners.tell();
   }
+}
+
+/** Requests for votes and their answers count for each peer, because together they show who the voters are. */
+function topicOf({ node, what }: Moment): string {
+  return `${what.kind} ${node} ${what.kind === 'asks' || what.kind === 'hears' ? what.peer : ''}`;
 }
 
 function movedBack(moment: Moment, step: number): Moment {

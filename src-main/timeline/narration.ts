@@ -1,0 +1,76 @@
+import type { Moment } from '@shared/contract/moments';
+import type { Story } from '@shared/contract/stories';
+import { restAfter } from '../base/pace/backoff';
+import { eachInSlices } from '../base/pace/slices';
+import { Narrator } from '../raft/narrator';
+
+/** So many moments are retold at once, in about 15 ms. The 50,000 of a full timeline took 200 to 500 ms. */
+const MOST_AT_ONCE = 2000;
+
+/** The stories of a timeline. A narrator needs its moments in order, so a late moment means that all are told again. */
+export class Narration {
+  #narrator = new Narrator();
+  /** How often the past has changed, and how many of those changes the narrator knows. */
+  #changes = 0;
+  #knownChanges = 0;
+  /** The latest retelling in slices, until the rest after it is over. */
+  #retelling: Promise<void> | null = null;
+
+  /** `retold` is called when `soFar` may have newer stories. */
+  constructor(
+    private readonly moments: () => readonly Moment[],
+    private readonly retold: () => void,
+  ) {}
+
+  /** Takes a moment that comes after all others. */
+  append(moment: Moment): void {
+    if (!this.#isOutdated) this.#narrator.hear(moment);
+  }
+
+  /** Call it after any other change of the moments. */
+  invalidate(): void {
+    this.#changes++;
+  }
+
+  /** The stories of all moments. Blocks until they are told, so it is not for callers that ask again and again. */
+  get all(): readonly Story[] {
+    if (this.#isOutdated) {
+      [this.#narrator, this.#knownChanges] = [new Narrator(), this.#changes];
+      for (const moment of this.moments()) this.#narrator.hear(moment);
+    }
+    return this.#narrator.stories;
+  }
+
+  /** As `all`, but many moments are retold in slices. Until then it returns the previous stories. */
+  get soFar(): readonly Story[] {
+    if (this.moments().length <= MOST_AT_ONCE) return this.all;
+    if (this.#isOutdated) this.#retelling ??= this.#retell();
+    return this.#narrator.stories;
+  }
+
+  /** As `soFar`, but waits for those slices. Only during the rest that follows them can the stories lack late moments. */
+  async recent(): Promise<readonly Story[]> {
+    const before = this.soFar;
+    return this.#retelling?.then(() => this.#narrator.stories) ?? before;
+  }
+
+  get #isOutdated(): boolean {
+    return this.#knownChanges !== this.#changes;
+  }
+
+  async #retell(): Promise<void> {
+    const [narrator, changes, startedAt] = [new Narrator(), this.#changes, performance.now()];
+    const heard = [...this.moments()];
+    await eachInSlices(undefined, heard, (moment) => narrator.hear(moment));
+    setTimeout(() => this.#rested(), restAfter(performance.now() - startedAt)).unref();
+    if (this.#knownChanges >= changes) return;
+    [this.#narrator, this.#knownChanges] = [narrator, changes];
+    for (const moment of this.moments().slice(heard.length)) this.append(moment);
+    this.retold();
+  }
+
+  #rested(): void {
+    this.#retelling = null;
+    if (this.#isOutdated) this.retold();
+  }
+}
