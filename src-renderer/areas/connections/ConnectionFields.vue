@@ -13,7 +13,15 @@ import UiDisclosure from '../../ui/UiDisclosure.vue';
 import { useFirstField } from '../../ui/form/first-field';
 import { colourOf } from '../../connection/colour';
 import { anyInTheOpen, splitEndpoints } from './endpoints';
-import { bareScheme, leadElsewhere, usesKept, usesTls, type ConnectionForm, type FormField } from './form';
+import {
+  bareScheme,
+  isWithheld,
+  leadElsewhere,
+  usesKept,
+  usesTls,
+  type ConnectionForm,
+  type FormField,
+} from './form';
 import { listedEndpoints } from './pasted/listed';
 import { type Pasted, readPasted } from './pasted/pasted';
 import type { TakenLine } from './pasted/taken';
@@ -80,7 +88,7 @@ const rows = computed(() => Math.min(8, Math.max(3, form.endpoints.split('\n').l
 const passwordHint = computed(() => {
   if (form.user.trim() === '') return undefined;
   const hints = [
-    !form.isElsewhere && usesKept(form) ? t('connections.form.passwordKept') : '',
+    usesKept(form) && !isWithheld(form) ? t('connections.form.passwordKept') : '',
     secretsKept ? '' : t('connections.form.passwordInMemory'),
     anyInTheOpen(form.endpoints, bareScheme(form)) ? t('connections.form.inTheOpen') : '',
   ];

@@ -129,8 +129,7 @@ export function problemsOf(form: ConnectionForm): FormProblems {
   }
   if (form.user.trim() === '' && form.password !== '')
     problems.user = { key: 'connections.form.userMissing', named: {} };
-  const losesTls = form.wasEncrypted && 'endpoints' in read && !read.endpoints.every(anySecure);
-  if ((form.isElsewhere ?? losesTls) && usesKept(form))
+  if (usesKept(form) && isWithheld(form))
     problems.password = { key: 'connections.form.passwordElsewhere', named: {} };
   const { certificate, key } = tlsOf(form);
   if (certificate !== null && key === null) problems.key = { key: 'connections.form.keyMissing', named: {} };
@@ -210,6 +209,13 @@ export function draftOf(form: ConnectionForm, nameless = ''): ConnectionDraft | 
 /** Whether the password that the engine keeps would be used. */
 export function usesKept({ user, password, keptFor }: ConnectionForm): boolean {
   return keptFor !== '' && password === '' && user.trim() === keptFor;
+}
+
+/** Whether the saved password must be typed again, because it would reach other servers or lose its encryption. */
+export function isWithheld(form: ConnectionForm): boolean {
+  const read = readEndpoints(form.endpoints, bareScheme(form));
+  const losesTls = form.wasEncrypted === true && 'endpoints' in read && !read.endpoints.every(anySecure);
+  return form.isElsewhere ?? losesTls;
 }
 
 /** Unsaved input for a connection, by its id, or for a new one. Kept until it is saved or cancelled. */
