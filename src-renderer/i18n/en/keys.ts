@@ -89,9 +89,9 @@ export default {
       'It no longer has the change of revision {from}: a snapshot was restored, or another cluster answers. All keys were loaded again. What happened in between is not known.',
     otherHistoryHint:
       'It was at revision {from} and then answered from revision {to}: a snapshot was restored, or another cluster answers. All keys were loaded again. What happened in between is not known.',
-    otherCluster: 'Reloaded at {at}: another cluster answers at this address',
+    otherCluster: 'Reloaded at {at}: another cluster answers',
     otherClusterHint:
-      'The address of this connection now leads to another cluster, with another cluster ID. These keys are those of the cluster that answers now.',
+      'The cluster ID has changed: this connection leads to another cluster, or the cluster was restored. These keys are from the cluster that answers now.',
     retry: 'Retry',
   },
   range: {

@@ -249,7 +249,7 @@ export default {
     changeGone:
       'The cluster no longer has the change of revision {last}: a snapshot was restored, or another cluster answers. What changed up to revision {revision} is not known',
     otherCluster:
-      'Another cluster answers at this address. The watch was at revision {last} of the first cluster and continues after revision {revision} of this one',
+      'Another cluster answers, or this one was restored. The watch was at revision {last} of the first cluster and continues after revision {revision} of this one',
     ended: 'Stopped: {reason}',
   },
   blind: {

@@ -47,7 +47,7 @@ it('says that another cluster answers, rather than that the cluster went back', 
   const wrapper = mount(TreeFooter, {
     props: { status, stale: false, stopped: false, held: false },
   });
-  expect(wrapper.text()).toContain('another cluster answers at this address');
+  expect(wrapper.text()).toContain('another cluster answers');
   expect(wrapper.text()).not.toContain('earlier state');
 });
 
