@@ -6,6 +6,7 @@ import StoppedCluster from '../../members/StoppedCluster.vue';
 import { useStoppedCluster } from '../../members/stopped';
 import { t } from '../../i18n/text';
 import { useConnection } from '../../connection/current';
+import { useConnectionDialog } from '../../connection/dialog';
 import FirstConnection from '../../members/FirstConnection.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
@@ -24,7 +25,7 @@ const watches = useWatches();
 const alerts = useAlerts();
 const stopped = useStoppedCluster();
 const panel = useId();
-const isStarting = ref(false);
+const isStarting = useConnectionDialog();
 const newWatch = useTemplateRef<{ readonly watchAll: (first?: string) => Promise<void> }>('newWatch');
 const log = useTemplateRef<{ readonly focusSearch: () => void }>('log');
 
@@ -117,7 +118,7 @@ registerCommands(() => {
         @close="close"
         @start="isStarting = true"
       >
-        <WatchTools :watch="watches.current" />
+        <WatchTools :key="watches.current.id" :watch="watches.current" />
       </WatchTabs>
       <WatchLog
         :id="panel"

@@ -30,7 +30,7 @@ function nameOf({ range, options: { types } }: WatchInfo): string {
 function stateOf({ phase, paused, gap }: WatchInfo): string {
   if (stale) return '';
   if (phase.kind === 'failed')
-    return t(`watch.tabState.${isOversized(phase.failure.code) ? 'stopped' : 'refused'}`);
+    return t(isOversized(phase.failure.code) ? 'watch.tabState.stopped' : 'watch.tabState.refused');
   if (phase.kind === 'resuming') return t('watch.tabState.resuming');
   if (paused) return t('watch.tabState.paused');
   if (phase.kind !== 'live') return t('watch.tabState.behind');

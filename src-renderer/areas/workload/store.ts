@@ -1,9 +1,10 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isRunning } from '@shared/local/running';
 import { defineStore } from 'pinia';
-import { computed, ref, watch } from 'vue';
+import { computed } from 'vue';
 import { useUnderWay } from '../../actions/under-way';
 import { useConnection } from '../../connection/current';
+import { useConnectionDialog } from '../../connection/dialog';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
@@ -20,12 +21,8 @@ export const useWorkload = defineStore('workload', () => {
   /** The one that runs, or the last one. */
   const run = computed(() => feed.state.value?.run ?? null);
 
-  /** Whether the dialog is open. It closes when the window goes to another connection, as by Back or a notification. */
-  const asking = ref(false);
-  watch(
-    () => JSON.stringify(connection.ref),
-    () => (asking.value = false),
-  );
+  /** Whether the dialog is open. */
+  const asking = useConnectionDialog();
 
   const on = (name: string, action: (to: { connection: ConnectionRef }) => Promise<unknown>) => {
     const to = connection.ref;

@@ -3,9 +3,10 @@ import { type FoundSite, type Site, site } from '@shared/contract/patterns';
 import { type Pattern, patternNames, PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
 import * as v from 'valibot';
-import { computed, ref, shallowReactive } from 'vue';
+import { computed, shallowReactive } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
+import { useConnectionDialog } from '../../../connection/dialog';
 import { providePlaceParts } from '../../../navigation/place-parts';
 import { cancellableCalls } from '../../../rpc/cancellable';
 import { engine } from '../../../rpc/engine';
@@ -122,5 +123,5 @@ export const useSites = defineStore('patterns.sites', () => {
   });
 
   /** `isAsking`: whether the dialog that opens a prefix is open. */
-  return { known, choose, search, refresh, cancelSearch, noteTarget, isAsking: ref(false) };
+  return { known, choose, search, refresh, cancelSearch, noteTarget, isAsking: useConnectionDialog() };
 });
