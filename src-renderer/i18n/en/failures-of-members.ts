@@ -131,7 +131,7 @@ export default {
   },
   RECOVERED_ALONE: {
     what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',
-    next: 'Open a terminal and type: etcdctl --user root auth disable. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
+    next: 'Open a terminal and type: etcdctl --user root auth disable. If a downgrade is under way, also type: etcdctl downgrade cancel. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
   },
   RECOVERED_IN_PART: {
     what: '{node} has the data of the new cluster, but not all nodes could join it.',

@@ -208,11 +208,12 @@ async function confirm(): Promise<void> {
         <p v-for="copy in copies" :key="copy" class="text-warn">{{ copy }}</p>
         <p v-if="promotion" class="text-warn">{{ promotion }}</p>
         <p v-if="alarms.length > 0" class="text-warn">{{ t('local.recovery.node.hasAlarm') }}</p>
-        <p v-if="isDowngrading && nodes.length > 1" class="text-warn">
-          {{ t('local.recovery.node.isDowngrading') }}
-        </p>
+        <!-- In this order: with authentication on, the command that cancels a downgrade is refused. -->
         <p v-if="hasAuth && nodes.length > 1" class="text-warn">
           {{ t('local.recovery.node.hasAuth') }}
+        </p>
+        <p v-if="isDowngrading && nodes.length > 1" class="text-warn">
+          {{ t('local.recovery.node.isDowngrading') }}
         </p></RecoverySteps
       >
       <p v-else-if="saved && candidates.length > 0 && !doubt" class="text-warn">
