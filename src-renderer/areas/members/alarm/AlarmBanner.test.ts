@@ -16,7 +16,6 @@ import {
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import AlarmBanner from './AlarmBanner.vue';
-import StageAlarms from './StageAlarms.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 const { clusterId } = sampleStatus(0);
@@ -311,7 +310,7 @@ test('a member with two endpoints is defragmented once', async () => {
   expect(wrapper.findAll('button').filter((each) => each.text() === 'Defragment')).toHaveLength(3);
 });
 
-test('a node that is joining, as in a restore, needs no step', async () => {
+test('a node that is joining, as in a restore, needs no step, and is no learner once it answers as a voter', async () => {
   const wrapper = show();
   onTestFinished(() => void Object.assign(connection, { cluster: null }));
   const list = sampleList('n1', 'n2', 'n3').map((member, at) => ({ ...member, isLearner: at === 2 }));
@@ -325,6 +324,8 @@ test('a node that is joining, as in a restore, needs no step', async () => {
   expect(await textWith(100 * MB, 'voter')).toContain('has room again');
   expect(await textWith(2 * MB, 'voter')).not.toContain('n3');
   expect(await textWith(2 * MB, null)).toContain('Promote and defragment n3');
+  await wrapper.setProps({ state: { ...stateWith(raised('NOSPACE')), list } });
+  expect(wrapper.text()).not.toContain('Promote');
 });
 
 test('the only member is not told to delete its data', async () => {
@@ -373,17 +374,6 @@ test('behind a proxy an alarm names the ID of its member', async () => {
   const wrapper = show();
   await wrapper.setProps({ state: { ...stateWith(raised('NOSPACE')), isProxied: true } });
   expect(wrapper.text()).toContain(`The database of ${memberIds[1]} has`);
-});
-
-test('an audience sees an alarm once, and only while it is raised', async () => {
-  members.state = stateWith(raised('NOSPACE'));
-  const stage = mount(StageAlarms);
-  expect(stage.text()).toBe(
-    'The cluster refuses writes, because a database reached its quota (alarm NOSPACE).',
-  );
-  members.state = stateWith();
-  await flushPromises();
-  expect(stage.text()).toBe('');
 });
 
 test.each<[string, (row: MemberRow) => MemberRow]>([

@@ -58,7 +58,12 @@ const started = computed(() => {
     members.value
   );
 });
-const learners = computed(() => started.value.filter(({ isLearner }) => isLearner));
+/** The list is read less often than the status, so it can still call a promoted member a learner. */
+const learners = computed(() =>
+  started.value.filter(
+    ({ isLearner, memberId }) => isLearner && voters.value.every((each) => each.memberId !== memberId),
+  ),
+);
 
 /** The members that do not answer, or that no endpoint leads to. */
 const silent = computed(() =>
