@@ -10,7 +10,8 @@ export default {
   stale: 'not up to date',
   staleHint: 'Not updated since {since}, so leases may have ended or been extended. {reason}',
   staleLink: 'Reconnecting. Times count down from the last answer.',
-  denied: 'etcd lists leases only to users who can read all of their keys. Leases granted here are shown.',
+  denied:
+    'etcd lists leases only to users who can read all of their keys. Only leases that Quorate granted or saw earlier are shown.',
   search: 'Search by ID, key or TTL',
   searchHint: 'ID, key or ttl=60',
   unread: 'Still asking etcd about {n} leases…',

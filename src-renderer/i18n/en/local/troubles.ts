@@ -82,7 +82,7 @@ export default {
   },
   'no-answer': {
     what: 'The process is running but does not answer.',
-    next: 'It may be overloaded or still starting. Check its log, and restart it if this lasts. If the other nodes were rolled back to older data, it cannot catch up. Then choose “Replace…”, which discards the writes that only this node has.',
+    next: 'It may be overloaded or still starting. Check its log and any settings that you changed, and restart it if this lasts. If the other nodes were rolled back to older data, it cannot catch up. Then choose “Replace…”, which discards the writes that only this node has.',
   },
   stalled: {
     what: 'It answers, but has received nothing from its leader for several seconds. It does not count towards the quorum.',
