@@ -46,6 +46,7 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
     cluster.value ? tellStory(cluster.value, nodes.value, quorum.value, named.value) : null,
   );
   const vacancy = computed((): Vacancy | null => {
+    if (story.value?.kind === 'starting') return null;
     if (quorum.value.kind === 'lost') return 'noQuorum';
     if (story.value?.kind === 'no-leader' && lacksQuorum(nodes.value, quorum.value)) return 'noQuorum';
     return named.value || !members.state ? null : vacancyOf(members.state);

@@ -47,6 +47,8 @@ export function useStoryLines(): (
           : t('local.story.fallen');
         return { icon: CircleAlert, tone: 'text-danger', text };
       }
+      case 'starting':
+        return { icon: Hourglass, tone: 'text-ink-faint', text: t('local.story.starting') };
       case 'stopping':
         return { icon: Moon, tone: 'text-ink-faint', text: t('local.header.stopping') };
       case 'asking':
@@ -126,7 +128,8 @@ export function useStoryLines(): (
 
   // While nodes are down on purpose, there is no failure to count on or to mend; before they answer, none is known.
   return (story, quorum, isApart = false) => {
-    if (['asleep', 'fallen', 'stopping', 'asking', 'silent'].includes(story.kind)) return [told(story)];
+    if (['asleep', 'fallen', 'starting', 'stopping', 'asking', 'silent'].includes(story.kind))
+      return [told(story)];
     const isLeaderless = story.kind === 'no-leader' && quorum.kind === 'held';
     const obstacle = story.kind === 'no-leader' ? story.obstacle : undefined;
     const stands = isLeaderless ? leaderless(quorum) : standing(quorum, isApart, obstacle);

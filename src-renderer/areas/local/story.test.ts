@@ -352,6 +352,13 @@ describe('the story of a cluster', () => {
     expect(tell(sampleCluster([up, up, stopped], { busy: 'stopping' }), null)).toEqual({ kind: 'stopping' });
   });
 
+  it('does not take the steps of a recovery for a stopped cluster or a lost quorum', () => {
+    const during = (...states: NodeState[]) => sampleCluster(states, { busy: 'starting' });
+    expect(tell(during(stopped, stopped, stopped), null)).toEqual({ kind: 'starting' });
+    expect(tell(during(up, stopped, stopped), sampleMembers())).toEqual({ kind: 'starting' });
+    expect(useStoryLines()({ kind: 'starting' }, quorumState(3, 1))).toMatchObject([{ text: 'Starting…' }]);
+  });
+
   it('names the nodes of a stopped cluster whose data is gone', () => {
     const story = tell(sampleCluster([stopped, { kind: 'stopped', isDataGone: true }, stopped]), null);
     const [line] = useStoryLines()(story, quorumState(3, 0));

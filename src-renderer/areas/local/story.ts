@@ -16,6 +16,7 @@ import { missingVoters, type Obstacle, obstacleOf } from './obstacle';
 export type Story =
   | { readonly kind: 'asleep' }
   | { readonly kind: 'fallen'; readonly withoutData?: readonly string[] }
+  | { readonly kind: 'starting' }
   | { readonly kind: 'stopping' }
   | { readonly kind: 'asking' }
   | { readonly kind: 'silent'; readonly count: number }
@@ -38,6 +39,9 @@ export function tellStory(
   leader: Leader,
 ): Story {
   const change = cluster.leaderChange;
+  // A recovery stops all nodes, and then one leads alone while the old members are still counted.
+  const isBetweenSteps = !isRunning(cluster) || (leader !== null && quorum.kind !== 'held');
+  if (cluster.busy === 'starting' && isBetweenSteps) return { kind: 'starting' };
   if (!isRunning(cluster)) return storyAtRest(cluster);
   if (cluster.busy === 'stopping') return { kind: 'stopping' };
   if (leader) {

@@ -139,6 +139,7 @@ export default {
     waiting: 'Waiting for an election…',
     fallen: 'No node is running. Select one to see why.',
     withoutData: 'No node is running, and the data of {nodes} is gone.',
+    starting: 'Starting…',
     asleep: 'All nodes are stopped. Their data is kept.',
   },
 
