@@ -15,7 +15,6 @@ import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
-import { formatQuota, formatUsed } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
 import { upToDate, verdictOf } from './hashes';
 import { useTakenSteps } from './taken-steps';
@@ -112,8 +111,7 @@ const space = computed(() => {
     silent.value.some((each) => each.memberId === alarm.memberId),
   );
   if (!isLimit(quota) || isOfSilent) return t('members.alarm.inUse', { inUse: bytesText(dbSizeInUse) });
-  const inUse = dbSizeInUse === null ? bytesText(null) : formatUsed(dbSizeInUse, quota);
-  return t('members.alarm.inUseOf', { inUse, quota: formatQuota(quota) });
+  return t('members.alarm.inUseOf', { inUse: bytesText(dbSizeInUse), quota: bytesText(quota) });
 });
 
 type Target = Parameters<typeof engine.members.compact>[0];
