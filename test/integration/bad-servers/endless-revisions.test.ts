@@ -52,7 +52,8 @@ async function watchesOf(count: number, part: Uint8Array, parts: number) {
     state.onChange(() => {
       if (state.value.kind === 'connecting' && state.value.failure) failures.push(state.value.failure);
     });
-  await until('a watch has failed', () => failures.length > 0, { deadlineMs: 20_000 });
+  // More than 512 MiB must arrive first. That takes about 9 s of processor time, which other tests share.
+  await until('a watch has failed', () => failures.length > 0, { deadlineMs: 100_000 });
   expect(failures[0]).toEqual({
     code: 'ANSWER_TOO_LARGE',
     data: { endpoint: server.endpoint, action: 'Watch', limitMib: 512 },
