@@ -4,7 +4,7 @@ import { restAfter } from '../base/pace/backoff';
 import { eachInSlices } from '../base/pace/slices';
 import { Narrator } from '../raft/narrator';
 
-/** So many moments are retold at once. The 50,000 of a full timeline took 200 to 500 ms. */
+/** Up to this many moments are retold without a break. A full timeline of 50,000 took 200 to 500 ms. */
 const MOST_AT_ONCE = 2000;
 
 /** The stories of a timeline. A narrator needs its moments in order, so a late moment means that all are told again. */

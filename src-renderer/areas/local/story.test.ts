@@ -352,7 +352,7 @@ describe('the story of a cluster', () => {
     expect(tell(sampleCluster([up, up, stopped], { busy: 'stopping' }), null)).toEqual({ kind: 'stopping' });
   });
 
-  it('does not take the steps of a recovery for a stopped cluster or a lost quorum', () => {
+  it('does not mistake a recovery for a stopped cluster or a lost quorum', () => {
     const during = (...states: NodeState[]) => sampleCluster(states, { busy: 'starting' });
     expect(tell(during(stopped, stopped, stopped), null)).toEqual({ kind: 'starting' });
     expect(tell(during(up, stopped, stopped), sampleMembers())).toEqual({ kind: 'starting' });

@@ -310,7 +310,7 @@ test('a member with two endpoints is defragmented once', async () => {
   expect(wrapper.findAll('button').filter((each) => each.text() === 'Defragment')).toHaveLength(3);
 });
 
-test('a node that is joining, as in a restore, needs no step, and is no learner once it answers as a voter', async () => {
+test('a joining node needs no step, and a promoted one is not called a learner', async () => {
   const wrapper = show();
   onTestFinished(() => void Object.assign(connection, { cluster: null }));
   const list = sampleList('n1', 'n2', 'n3').map((member, at) => ({ ...member, isLearner: at === 2 }));
