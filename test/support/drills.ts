@@ -96,18 +96,28 @@ export function timeIn(line: string): number {
   return microsOf(`${new Date(seconds + zone).toISOString().slice(0, 20)}${fraction.padEnd(6, '0')}Z`);
 }
 
-/** Each election in the logs of a cluster, read in the same way. */
+/** The lines of a log that have a time. etcd's threads can write them out of order, so none is earlier than the one before it. */
+function timedLines(file: string): { readonly line: string; readonly at: number }[] {
+  let latest = 0;
+  return readFileSync(file, 'utf8')
+    .split('\n')
+    .filter((line) => /"ts":"[^"]+"/.test(line))
+    .map((line) => ({ line, at: (latest = Math.max(latest, timeIn(line))) }));
+}
+
+/** Each election in the logs of a cluster, read without the app's parser. */
 export function electionsIn({ nodes }: Cluster) {
   const all = nodes.flatMap(({ name, logFile }) => {
-    const lines = readFileSync(logFile, 'utf8').split('\n');
-    return lines.flatMap((line) => {
+    const lines = timedLines(logFile);
+    return lines.flatMap(({ line, at }) => {
       const [, term] = /became leader at term (\d+)"/.exec(line) ?? [];
       if (term === undefined) return [];
-      const stoodAt = timeIn(lines.find((each) => each.includes(`became candidate at term ${term}"`)) ?? '');
+      const stoodAt =
+        lines.find((each) => each.line.includes(`became candidate at term ${term}"`))?.at ?? NaN;
       const votes = lines.filter(
-        (each) => each.includes('received MsgVoteResp from') && each.includes(`at term ${term}"`),
+        (each) => each.line.includes('received MsgVoteResp from') && each.line.includes(`at term ${term}"`),
       ).length;
-      return { leader: name, term, at: timeIn(line), stoodAt, votes };
+      return { leader: name, term, at, stoodAt, votes };
     });
   });
   return all.sort((one, other) => one.at - other.at);

@@ -34,6 +34,7 @@ it.each(etcdFolders().slice(-1))(
         const facts = timeline.withClients(story).parts.map(({ node, fact }) => ({ node, ...fact }));
         expect(
           facts.filter(({ kind }) => ['leaves', 'notices', 'wins', 'clients'].includes(kind)),
+          JSON.stringify({ story, before, won }),
         ).toMatchObject([
           { node: before.leader, how: 'killed', led: before.term },
           { kind: 'notices' },
