@@ -188,7 +188,7 @@ describe.each(etcdFolders())('300,000 keys of etcd $version', ({ folder, version
   }, 120_000);
   afterAll(() => cluster.dispose());
 
-  it('are deleted at once, which does not hold the event loop', async () => {
+  it('are deleted at once, which does not hold the event loop', { timeout: 300_000 }, async () => {
     const client = clientOf(cluster.endpoints);
     const keyspace = store.add(new Keyspace(etcdSource(client, silentLog), silentLog));
     await until('the keys are listed', () => keyspace.status.value.phase.kind === 'live');
@@ -200,7 +200,8 @@ describe.each(etcdFolders())('300,000 keys of etcd $version', ({ folder, version
       const all = { key: text('large/'), rangeEnd: text('large0') };
       // etcd of a busy machine says that it took too long, and goes on with it.
       await deleteRange(client, all, { deadlineMs: 30_000 }).catch(() => undefined);
-      await until('the deletions are seen', isSeen(KEYS, 0), { everyMs: 100 });
+      // A busy etcd can be silent for so long that the watches start again, and then it reads all deletions from its database.
+      await until('the deletions are seen', isSeen(KEYS, 0), { everyMs: 100, deadlineMs: 180_000 });
       await put(client, { key: text('after') });
       await until('all is seen', isSeen(KEYS + 1, 1), { everyMs: 100 });
     });
