@@ -45,6 +45,9 @@ const DEADLINES = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: 
 const SLOW =
   /\/(five-nodes|three-nodes|decoders|killed|many-kills|accessible|names|life|new-area)\.test\.ts$/;
 
+/** Runs after the other integration tests. Beside them on two cores, nine nodes miss their heartbeats and keep no leader. */
+const ALONE = ['test/integration/drills/nine-nodes.test.ts'];
+
 class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
@@ -89,8 +92,13 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: ['test/integration/**/*.test.ts'],
+          exclude: ALONE,
           ...DEADLINES,
         },
+      },
+      {
+        resolve: { alias },
+        test: { name: 'integration-alone', include: ALONE, sequence: { groupOrder: 1 }, ...DEADLINES },
       },
       {
         resolve: { alias },

@@ -70,7 +70,7 @@ export const steps = [
     },
   },
   tests('unit', ['unit', 'renderer']),
-  tests('integration', ['integration'], ['etcd', 'curl', 'browser'], WAITING),
+  tests('integration', ['integration', 'integration-alone'], ['etcd', 'curl', 'browser'], WAITING),
   tests('contract', ['contract'], ['etcd'], WAITING),
   {
     name: 'e2e-serve',
