@@ -8,7 +8,7 @@ export interface SnapshotPiece {
   readonly blob: Uint8Array;
   /** Bytes of the database still to come, without the checksum. Known from the first piece on. */
   readonly remainingBytes: number;
-  /** The first etcd that can read the file, such as `3.6.0`; null when the member is older than 3.6. */
+  /** The first etcd that can read the file, such as `3.6.0`; null before 3.6, and for a few seconds in a new cluster. */
   readonly storageVersion: string | null;
 }
 

@@ -62,7 +62,12 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
   beforeEach(() => void (client = opened(new EtcdClient({ endpoints: [endpoint], log: silentLog }))));
 
   it('sends a snapshot whose checksum is right', async () => {
-    const pieces = await allOf(snapshot(opened(new EtcdChannel(endpoint))));
+    const channel = opened(new EtcdChannel(endpoint));
+    // etcd can write its storage version a few seconds after it begins to serve.
+    const pieces = await until('the snapshot has a storage version', async () => {
+      const all = await allOf(snapshot(channel));
+      return (minor < 6 || all[0]?.storageVersion !== null) && all;
+    });
     const file = Buffer.concat(pieces.map(({ blob }) => blob));
     const [body, sum] = [file.subarray(0, -32), file.subarray(-32)];
     expect(createHash('sha256').update(body).digest('hex')).toBe(sum.toString('hex'));
