@@ -45,8 +45,10 @@ const DEADLINES = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: 
 const SLOW =
   /\/(five-nodes|three-nodes|decoders|killed|many-kills|accessible|names|life|new-area)\.test\.ts$/;
 
-/** Runs after the other integration tests. Beside them on two cores, nine nodes miss their heartbeats and keep no leader. */
-const ALONE = ['test/integration/drills/nine-nodes.test.ts'];
+/** The long drills have a step of their own. Beside five other files on two cores, their nodes miss heartbeats and keep no leader. */
+const DRILLS = ['drills/three-nodes', 'drills/five-nodes', 'raft/many-kills'].map(
+  (name) => `test/integration/${name}.test.ts`,
+);
 
 class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -92,14 +94,11 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: ['test/integration/**/*.test.ts'],
-          exclude: ALONE,
+          exclude: DRILLS,
           ...DEADLINES,
         },
       },
-      {
-        resolve: { alias },
-        test: { name: 'integration-alone', include: ALONE, sequence: { groupOrder: 1 }, ...DEADLINES },
-      },
+      { resolve: { alias }, test: { name: 'drills', include: DRILLS, ...DEADLINES } },
       {
         resolve: { alias },
         test: {

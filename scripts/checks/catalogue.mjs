@@ -70,7 +70,8 @@ export const steps = [
     },
   },
   tests('unit', ['unit', 'renderer']),
-  tests('integration', ['integration', 'integration-alone'], ['etcd', 'curl', 'browser'], WAITING),
+  tests('integration', ['integration'], ['etcd', 'curl', 'browser'], WAITING),
+  tests('integration-drills', ['drills'], ['etcd']),
   tests('contract', ['contract'], ['etcd'], WAITING),
   {
     name: 'e2e-serve',

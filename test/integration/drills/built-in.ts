@@ -5,9 +5,6 @@ import { expect, it } from 'vitest';
 import { electionsIn, runDrill, scriptOf, timeIn, withGround } from '../../support/drills';
 import { type EtcdFolder, etcdFolders } from '../../support/etcd/etcd';
 
-/** The drill that is written for nine nodes. */
-export const OF_NINE = 'split-3-3-3';
-
 /** What the stories of a drill must tell. */
 const told: Readonly<Record<string, readonly Partial<Fact>[]>> = {
   'kill-leader': [{ kind: 'leaves', how: 'killed' }],

@@ -1,5 +1,5 @@
 import { builtIn } from '../../../src-main/drills/library';
-import { inTurn, OF_NINE, testDrill } from './built-in';
+import { inTurn, testDrill } from './built-in';
 
 for (const [index, id] of [...builtIn.keys()].entries())
-  if (id !== OF_NINE) testDrill(id, 5, inTurn(index + 2));
+  testDrill(id, id === 'split-3-3-3' ? 9 : 5, inTurn(index + 2));
