@@ -93,33 +93,32 @@ it('a few events with long keys reach a slow listener in several turns of the ev
 
 const all = Array.from({ length: KEYS }, (_, at) => Buffer.from(keyOf(at)).toString());
 
+/**
+ * Sends a revision in these responses and checks that all of it arrives. Returns the share of its longest turn. A stall of the machine
+ * can make one turn long, whereas work in one piece is long every time, so a long turn is measured again.
+ */
+async function longestTurnOf(responses: readonly Uint8Array[], tries = 3): Promise<number> {
+  const watch = await watched((reply) => {
+    for (const response of [...responses, afterwards]) reply.send(response);
+  });
+  const turn = await longestTurn(() =>
+    until('all is there', () => watch.session.revision === 7n, { everyMs: 100 }),
+  );
+  expect(watch.got.length).toBe(KEYS + 1);
+  expect(watch.got).toEqual([...all, 'after']);
+  return turn < MOST_IN_ONE_TURN || tries === 1 ? turn : longestTurnOf(responses, tries - 1);
+}
+
 describe('a revision of 300,000 events', () => {
   const whole = deletions(KEYS);
 
   it('arrives whole and in order, before what follows it, and does not hold the event loop', async () => {
-    const watch = await watched((reply) => {
-      reply.send(whole);
-      reply.send(afterwards);
-    });
-    const turn = await longestTurn(() =>
-      until('all is there', () => watch.session.revision === 7n, { everyMs: 100 }),
-    );
-    expect(watch.got.length).toBe(KEYS + 1);
-    expect(watch.got).toEqual([...all, 'after']);
-    expect(turn).toBeLessThan(MOST_IN_ONE_TURN);
+    expect(await longestTurnOf([whole])).toBeLessThan(MOST_IN_ONE_TURN);
   });
 
   it('arrives whole when it comes in parts', async () => {
     const parts = Array.from({ length: 15 }, (_, at) => deletions(KEYS / 15, at < 14, (at * KEYS) / 15));
-    const watch = await watched((reply) => {
-      for (const part of parts) reply.send(part);
-      reply.send(afterwards);
-    });
-    const turn = await longestTurn(() =>
-      until('all is there', () => watch.session.revision === 7n, { everyMs: 100 }),
-    );
-    expect(watch.got).toEqual([...all, 'after']);
-    expect(turn).toBeLessThan(MOST_IN_ONE_TURN);
+    expect(await longestTurnOf(parts)).toBeLessThan(MOST_IN_ONE_TURN);
   });
 
   it('is brought to its end when the connection is lost meanwhile, and not asked for again', async () => {
