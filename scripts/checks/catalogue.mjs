@@ -71,7 +71,7 @@ export const steps = [
   },
   tests('unit', ['unit', 'renderer']),
   tests('integration', ['integration'], ['etcd', 'curl', 'browser'], WAITING),
-  tests('integration-drills', ['drills'], ['etcd']),
+  tests('drills', ['drills'], ['etcd']),
   tests('contract', ['contract'], ['etcd'], WAITING),
   {
     name: 'e2e-serve',
