@@ -21,7 +21,7 @@ import type { ReadRecords } from './record/record-store';
 import { RecordStore } from './record/record-store';
 import { Supervisor } from './cluster/supervisor';
 import { etcdUsers, withLocatedEtcd } from './cluster/own-etcd';
-import { correctedRecord } from './cluster/outdated-record';
+import { refusalOfOutdated } from './cluster/outdated-record';
 import { ownProcesses } from './cluster/own-processes';
 import { type UnreadableCluster, unreadableNow } from './cluster/unreadable-cluster';
 
@@ -176,7 +176,7 @@ export class Registry {
       const known = new Set(this.#clusters.keys());
       const { records, unreadable } = await this.#store.readAll();
       await this.#adopt({ records: records.filter(({ id }) => !known.has(id)), unreadable });
-      return unreadable.length;
+      return this.#unreadable.filter(({ state }) => state.problem.kind !== 'gone').length;
     });
   }
 
@@ -216,16 +216,22 @@ export class Registry {
     const located = await Promise.all(records.map((record) => withLocatedEtcd(record, locate)));
     const processes = await this.#processes();
     const around = { table: this.#table, changed: () => this.#publish() };
-    this.#unreadable = unreadableNow(this.#unreadable, unreadable, processes, around);
-    this.#publish();
+    const usable: ClusterRecord[] = [];
+    const refused = [...unreadable];
     for (const record of located) {
       const folder = this.#store.folderOf(record.id);
-      const running = ownProcesses(folder, processes, this.#table);
+      const refusal = refusalOfOutdated(record, folder, ownProcesses(folder, processes, this.#table));
+      if (refusal) refused.push(refusal);
+      else usable.push(record);
+    }
+    this.#unreadable = unreadableNow(this.#unreadable, refused, processes, around);
+    this.#publish();
+    for (const record of usable) {
       // Another cluster may have got its name while its record was away.
       const isTaken = new TakenNames(this.#clusters.values()).has(record.name);
-      const all = new TakenNames([...this.#clusters.values(), ...this.#unreadable, ...located]);
+      const all = new TakenNames([...this.#clusters.values(), ...this.#unreadable, ...usable]);
       const name = isTaken ? all.numbered(record.name, 2) : record.name;
-      this.#add(correctedRecord({ ...record, name }, folder, running)).adopt(processes);
+      this.#add({ ...record, name }).adopt(processes);
     }
     const living = [...this.#clusters.values()].filter(({ nodes }) => nodes.some(({ lives }) => lives));
     const answers = Promise.all(living.map(({ watch }) => watch.observer.refresh()));

@@ -1,8 +1,7 @@
 import type { LocalNode } from '../node/node';
-import { isNodeProcess, type NodeIdentity, type ProcessEntry } from '../process/process-entry';
+import { isNodeProcess, type NodeIdentity, otherProgram, type ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord } from '../record/record';
-import { asStarted } from './own-processes';
 
 interface LivingNode {
   readonly node: LocalNode;
@@ -20,18 +19,17 @@ export function livingNodes(
   { etcd, table }: { readonly etcd: ClusterRecord['etcd']; readonly table: ProcessTable },
 ): readonly LivingNode[] {
   const { path, executable } = etcd;
+  // The record may lack a node's program: the system updated etcd while it ran, or the app was killed right after its start.
+  const isEtcd = (program: string | null) =>
+    program === null ||
+    /[\\/]etcd(\.exe)?$/.test(program) ||
+    nodes.some(({ record }) => record.runs === program);
   return nodes.flatMap((node) => {
-    const runs = node.record.runs ?? null;
+    const recorded = { name: node.name, dataFolder: node.dataFolder, path, executable, runs: null };
     for (const entry of processes) {
-      const identity = {
-        name: node.name,
-        dataFolder: asStarted(entry, node.dataFolder),
-        path,
-        executable,
-        runs,
-      };
-      if (isNodeProcess(entry, identity) && !table.worksElsewhere?.(entry.pid, node.folder))
-        return { node, entry, identity };
+      const identity = { ...recorded, runs: otherProgram(entry, recorded) };
+      const isOurs = isEtcd(identity.runs) && isNodeProcess(entry, identity);
+      if (isOurs && !table.worksElsewhere?.(entry.pid, node.folder)) return { node, entry, identity };
     }
     return [];
   });

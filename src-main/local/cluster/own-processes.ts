@@ -1,7 +1,7 @@
-import { readdirSync, realpathSync } from 'node:fs';
-import { basename, isAbsolute, join, relative } from 'node:path';
+import { readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { clusterArgument } from '../process/plan';
-import { flagValue, hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
+import { hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 
@@ -22,32 +22,14 @@ export function ownProcesses(
   const own = processes.filter(({ command }) => hasArgument(command, clusterArgument(basename(folder))));
   if (own.length === 0) return [];
   return foldersIn(folder).flatMap((name) => {
+    const unknown = { name, dataFolder: join(folder, name, 'data'), path: '', executable: '', runs: null };
     for (const entry of own) {
-      const dataFolder = asStarted(entry, join(folder, name, 'data'));
-      const unknown = { name, dataFolder, path: '', executable: '', runs: null };
       const identity = { ...unknown, runs: otherProgram(entry, unknown) };
       const isOurs = isNodeProcess(entry, identity) && !table.worksElsewhere?.(entry.pid, join(folder, name));
       if (isOurs) return { entry, identity };
     }
     return [];
   });
-}
-
-/**
- * A node's data folder as the process names it. That path differs when all clusters have moved since, and a link leads to them.
- * A link to a single cluster does not count, because the host of another data folder may be running it.
- */
-export function asStarted({ command }: ProcessEntry, dataFolder: string): string {
-  const named = flagValue(command, 'data-dir');
-  const real = (path: string) => {
-    const clusters = join(path, '../../..');
-    return join(realpathSync(clusters), relative(clusters, path));
-  };
-  try {
-    return isAbsolute(named) && real(named) === real(dataFolder) ? named : dataFolder;
-  } catch {
-    return dataFolder;
-  }
 }
 
 /** The names of the folders in a cluster's folder; empty when it cannot be read. */

@@ -9,7 +9,6 @@ import { flagValue, hasArgument } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import { portsOf } from '../record/ports-of';
 import type { ClusterRecord } from '../record/record';
-import { asStarted } from './own-processes';
 
 /** The node, or NODE_NOT_RUNNING when it has no process. */
 export function mustLive(node: LocalNode): LocalNode {
@@ -52,11 +51,9 @@ export async function refuseRunningCopy(
   table: ProcessTable,
 ): Promise<void> {
   const ports = portsOf(record);
-  for (const entry of await table.list()) {
-    const { pid, state, command } = entry;
+  for (const { pid, state, command } of await table.list()) {
     if (state === 'ended' || !hasArgument(command, clusterArgument(record.id))) continue;
-    if (nodes.some(({ dataFolder }) => hasArgument(command, `--data-dir=${asStarted(entry, dataFolder)}`)))
-      continue;
+    if (nodes.some(({ dataFolder }) => hasArgument(command, `--data-dir=${dataFolder}`))) continue;
     const peers = flagValue(command, 'initial-cluster').split(',');
     const hasPeers = nodes.length > 1 || peers.length > 1;
     if (hasPeers && peers.some((url) => ports.has(portIn(url) ?? 0)))

@@ -63,7 +63,7 @@ const nodeRecord = v.object({
    * in its folder. Missing when it is at its peer port itself.
    */
   listensAt: v.optional(v.union([port, v.literal('socket')])),
-  /** Set when the port in `listensAt` has TLS. Earlier apps started nodes without it. */
+  /** Set when the port in `listensAt` has TLS. */
   hasPeerTls: v.optional(v.literal(true)),
   /**
    * It was added while the others ran: it joins them as a learner, and then gets a vote or stays one. Missing once it is what
@@ -117,11 +117,6 @@ const nodeRecords = v.pipe(
     }
   }),
 );
-
-/** Whether a record with these nodes could be read again. */
-export function areValidNodes(nodes: readonly NodeRecord[]): boolean {
-  return v.is(nodeRecords, nodes);
-}
 
 const version = v.pipe(v.string(), v.check(isVersion));
 /** Flags that would be taken on create, too. */

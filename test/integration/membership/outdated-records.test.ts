@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
-import { cp, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { findPorts, portIsFree } from '../../../src-main/local/process/ports';
+import type { LocalClusters } from '../../../src-main/local/local-clusters';
+import { findPorts } from '../../../src-main/local/process/ports';
 import type { ClusterRecord } from '../../../src-main/local/record/record';
 import { etcdFolders } from '../../support/etcd/etcd';
 import {
@@ -15,6 +16,7 @@ import {
   startedCluster,
 } from '../../support/local-clusters';
 import { forTest } from '../../support/for-test';
+import { until } from '../../support/until';
 
 describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
   let fixture: LocalFixture;
@@ -29,74 +31,89 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     return fixture.open();
   }
 
-  it('from the middle of a restore, with a node that has left since, starts the cluster as it is', async () => {
-    const first = await fixture.open();
-    const id = await startedCluster(first, plan(4));
-    await fixture.etcdctl(clusterOf(first, id), 'put', 'kept', 'value');
-    await fixture.close();
-    const aside = '20270101000000';
-    for (const name of ['n1', 'n2']) await mkdir(join(fixture.folder, id, name, `data-${aside}`));
-    const second = await reopenWith(id, ({ nodes }) => ({
-      aside,
-      nodes: [
-        ...nodes.map((node, at) => (at === 0 ? node : { ...node, joins: 'voter' as const })),
-        { name: 'n5', clientPort: 1, peerPort: 2, fate: { kind: 'stopped' }, logOffset: 0, hasData: true },
-      ],
-    }));
-    expect(nodeOf(second, id, 'n5').isRemoved).toBe(true);
-    await second.start(id);
-    expect(await fixture.etcdctl(clusterOf(second, id), 'get', 'kept', '--print-value-only')).toBe('value\n');
-  });
+  /** Expects the only cluster to be refused because of `node`. */
+  function expectRefusal({ state }: LocalClusters, node: string): void {
+    const detail: unknown = expect.stringContaining(node);
+    expect(state.value).toMatchObject({
+      clusters: [],
+      unreadable: [{ problem: { kind: 'damaged', detail } }],
+    });
+  }
 
-  it('from an older copy is corrected by its nodes, running or not, so none is left behind', async () => {
-    const first = await fixture.open();
-    const id = await startedCluster(first, plan(1));
-    const file = join(fixture.folder, id, 'cluster.json');
-    const older = await readFile(file);
-    await first.setKeepRunning(id, true);
-    await allNodes(first, id, 'up');
-    const port = await findPorts(nodeOf(first, id, 'n1').peerPort + 1, { count: 2, reserved: new Map() });
-    await first.moveNode(id, 'n1', port);
-    await allNodes(first, id, 'up');
-    await first.addNode(id, false);
-    await allNodes(first, id, 'up');
-    const ports = clusterOf(first, id).nodes.map(({ clientPort }) => clientPort);
-    await fixture.close();
-    await writeFile(file, older);
-
-    const second = await fixture.open();
-    expect(clusterOf(second, id).nodes.map(({ clientPort }) => clientPort)).toEqual(ports);
-    await allNodes(second, id, 'up');
-    await fixture.close();
-    for (const each of ports) expect(await portIsFree(each)).toBe(true);
-
-    await writeFile(file, older);
-    expect(nodeOf(await fixture.open(), id, 'n2').clientPort).toBe(ports[1]);
-  });
-
-  it('with outdated ports, an outdated name or an outdated etcd still finds its nodes', async () => {
+  it('that is older than its nodes is refused and left as it is, until the right one is back', async () => {
     const first = await fixture.open();
     const id = await startedCluster(first, plan(2));
-    const ports = clusterOf(first, id).nodes.map(({ peerPort }) => peerPort);
+    await fixture.etcdctl(clusterOf(first, id), 'put', 'kept', 'value');
     await fixture.close();
+    const file = join(fixture.folder, id, 'cluster.json');
+    const right = await readFile(file);
+    const aside = '20270101000000';
+    for (const name of ['n1', 'n2']) await mkdir(join(fixture.folder, id, name, `data-${aside}`));
+    const changes: readonly [node: string, change: (record: ClusterRecord) => Partial<ClusterRecord>][] = [
+      ['n2', ({ nodes }) => ({ nodes: nodes.slice(0, 1) })],
+      ['n1', ({ nodes }) => ({ nodes: nodes.map((node, at) => ({ ...node, peerPort: at + 1 })) })],
+      ['n1', () => ({ aside })],
+    ];
+    for (const [node, change] of changes) {
+      const clusters = await reopenWith(id, change);
+      const outdated = await readFile(file);
+      expectRefusal(clusters, node);
+      expect(await clusters.reload()).toBe(1);
+      await fixture.close();
+      expect(await readFile(file)).toEqual(outdated);
+      await writeFile(file, right);
+    }
 
+    const last = await fixture.open();
+    await last.start(id);
+    await allNodes(last, id, 'up');
+    expect(await fixture.etcdctl(clusterOf(last, id), 'get', 'kept', '--print-value-only')).toBe('value\n');
+  });
+
+  /** A single node that runs while no app does. */
+  async function leftRunning(): Promise<{ id: string; pid: number }> {
+    const clusters = await fixture.open();
+    const id = await startedCluster(clusters, plan(1));
+    await clusters.setKeepRunning(id, true);
+    await allNodes(clusters, id, 'up');
+    const pid = pidOf(nodeOf(clusters, id, 'n1'));
+    await fixture.close();
+    return { id, pid };
+  }
+
+  it('with other ports than its running node is refused, until that node is stopped', async () => {
+    const { id, pid } = await leftRunning();
+    const clusters = await reopenWith(id, ({ nodes }) => ({
+      nodes: nodes.map((node) => ({ ...node, clientPort: 1 })),
+    }));
+    expectRefusal(clusters, 'n1');
+    expect(clusters.state.value.unreadable[0]?.nodes).toEqual([{ name: 'n1', pid }]);
+    await clusters.stopUnreadable(join(fixture.folder, id));
+    expect(await clusters.reload()).toBe(0);
+    expect(nodeOf(clusters, id, 'n1').clientPort).toBe(1);
+  });
+
+  it('finds a node that runs the etcd from before an update of the system', async () => {
+    const { id, pid } = await leftRunning();
+    const clusters = await reopenWith(id, (old) => ({
+      etcd: { ...old.etcd, path: '/new', executable: '/new' },
+    }));
+    expect(pidOf(nodeOf(clusters, id, 'n1'))).toBe(pid);
+    await clusters.stop(id);
+  });
+
+  it('with a node whose removal was cut short starts the others, and then shows it as removed', async () => {
+    const first = await fixture.open();
+    const id = await startedCluster(first, plan(1));
+    await fixture.close();
+    const gone = { name: 'n2', clientPort: 1, peerPort: 2, logOffset: 0, hasData: true } as const;
     const second = await reopenWith(id, ({ nodes }) => ({
-      keepRunning: true,
-      nodes: nodes.map((node, at) => ({ ...node, clientPort: 2 * at + 1, peerPort: 2 * at + 2 })),
+      nodes: [...nodes, { ...gone, fate: { kind: 'stopped' } }],
     }));
-    expect(clusterOf(second, id).nodes.map(({ peerPort }) => peerPort)).toEqual(ports);
-    await second.start(id);
+    await expect(second.start(id)).rejects.toMatchObject({ data: { node: 'n2' } });
+    await until('n2 counts as removed', () => nodeOf(second, id, 'n2').isRemoved);
+    await second.removeNode(id, 'n2');
     await allNodes(second, id, 'up');
-    await fixture.close();
-
-    const third = await reopenWith(id, (old) => ({
-      etcd: { ...old.etcd, path: '/old', executable: '/old' },
-      nodes: old.nodes.map((node) => (node.name === 'n2' ? { ...node, name: 'n7' } : node)),
-    }));
-    expect(clusterOf(third, id).nodes.map(({ name }) => name)).toEqual(['n1', 'n2']);
-    await allNodes(third, id, 'up');
-    await third.stop(id);
-    for (const each of ports) expect(await portIsFree(each)).toBe(true);
   });
 
   it('that was copied starts no node while the original runs', async () => {
@@ -131,33 +148,18 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     expect(await clusters.addNode(id, false)).toBe('n3');
   });
 
-  it.runIf(process.platform === 'linux')(
-    'that moves while its node runs is not deleted, and finds the node through a link to all clusters',
-    async () => {
-      const first = await fixture.open();
-      const id = await startedCluster(first, plan(1));
-      await first.setKeepRunning(id, true);
-      await allNodes(first, id, 'up');
-      const pid = pidOf(nodeOf(first, id, 'n1'));
-      await fixture.close();
-      const moved = await forTest(LocalFixture.make(etcd));
-      await rename(join(fixture.folder, id), join(moved.folder, id));
-      const second = await moved.open();
-      await expect(second.remove(id, 'local')).rejects.toMatchObject({
-        code: 'NODE_DATA_IN_USE',
-        data: { pid },
-      });
-      await moved.close();
+  it.runIf(process.platform === 'linux')('that moves while its node runs is not deleted', async () => {
+    const { id, pid } = await leftRunning();
+    const moved = await forTest(LocalFixture.make(etcd));
+    await rename(join(fixture.folder, id), join(moved.folder, id));
+    const second = await moved.open();
+    await expect(second.remove(id, 'local')).rejects.toMatchObject({
+      code: 'NODE_DATA_IN_USE',
+      data: { pid },
+    });
+    await moved.close();
 
-      await symlink(join(moved.folder, id), join(fixture.folder, id));
-      expect(nodeOf(await moved.open(), id, 'n1').state.kind).toBe('exited');
-      await moved.close();
-
-      await rm(fixture.folder, { recursive: true });
-      await symlink(moved.folder, fixture.folder);
-      const third = await moved.open();
-      expect(pidOf(nodeOf(third, id, 'n1'))).toBe(pid);
-      await third.remove(id, 'local');
-    },
-  );
+    await rename(join(moved.folder, id), join(fixture.folder, id));
+    await (await fixture.open()).remove(id, 'local');
+  });
 });
