@@ -123,11 +123,10 @@ export const clusterNode = v.object({
   logFile: v.string(),
   state: nodeState,
   /**
-   * Why web pages in a browser of this machine can write through it; null when they cannot. `gateway`: an earlier app started
-   * it with etcd's defaults. `direct-links`: its etcd listens at its peer port. `plain-port`: an earlier app started it
-   * with neither a socket nor TLS.
+   * Why web pages in a browser of this machine can write through it; null when they cannot. `direct-links`: its etcd listens at
+   * its peer port, which etcd does not protect.
    */
-  openToPages: v.nullable(v.picklist(['gateway', 'direct-links', 'plain-port'])),
+  openToPages: v.nullable(v.literal('direct-links')),
   /** Whether it has a process, and its links to the other nodes go through the app. */
   isLinked: v.boolean(),
   /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */

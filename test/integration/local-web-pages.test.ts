@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { appendFileSync, readdirSync, readFileSync, readlinkSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { once } from 'node:events';
@@ -10,14 +9,12 @@ import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import * as peerSocket from '../../src-main/local/process/peer-socket';
 import { openBrowser } from '../support/app/served-app';
-import { cleanEnv } from '../support/etcd/clean-env';
 import { etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import {
   allNodes,
   clusterOf,
   LocalFixture,
   nodeOf,
-  nodeState,
   pidOf,
   plan,
   startedCluster,
@@ -173,39 +170,6 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     expect(await fromPage(`${clientUrl}/v3/kv/range`, { method: 'POST', body: PUT })).toBe('unreadable');
     expect(await rebound(clientPort, '/v3/kv/range', PUT)).toBe(421);
     expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
-  });
-
-  it('that an earlier app started says that pages can use it, until its restart', async () => {
-    const id = await create();
-    const { clientUrl } = nodeOf(clusters, id, 'n1');
-    await clusters.setKeepRunning(id, true);
-    const [entry] = await fixture.processes();
-    if (entry?.command.kind !== 'arguments') throw new Error('No process');
-    const [program = '', ...all] = entry.command.all;
-    await clusters.stop(id);
-    await clusters.close();
-    const old = all.filter((each) => !/^--(enable-grpc-gateway|host-whitelist|cors)=/.test(each));
-    const { folder } = clusterOf(clusters, id);
-    const child = spawn(program, old, {
-      cwd: join(folder, 'n1'),
-      env: cleanEnv(),
-      stdio: 'ignore',
-    });
-    // The system shows the arguments of a process a moment after its start.
-    await until('the node is listed', async () => (await fixture.processes()).length === 1);
-
-    clusters = await fixture.open();
-    await nodeState(clusters, id, 'n1', 'up');
-    expect(pidOf(nodeOf(clusters, id, 'n1'))).toBe(child.pid);
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBe('gateway');
-    await fromPage(`${clientUrl}/v3/kv/put`, { method: 'POST', body: PUT, mode: 'no-cors' });
-    expect(await get(id, 'page')).toBe('page\npage\n');
-
-    await clusters.restartNode(id, 'n1');
-    await nodeState(clusters, id, 'n1', 'up');
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
-    expect(await fromPage(`${clientUrl}/health`)).toBe('unreadable');
-    await clusters.setKeepRunning(id, false);
   });
 });
 

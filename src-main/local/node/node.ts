@@ -3,7 +3,6 @@ import { type ClusterNode, isServing, type NodeState } from '@shared/contract/no
 import { Failure } from '../../base/failure';
 import { makeNodeFolder } from '../data/folders';
 import { pause } from '../../base/live';
-import { openingOf } from './opening';
 import { DataPresence, isDeleted } from './data-presence';
 import { type Health, nextHealth, type Seen } from './health';
 import type { OpenLog } from './log-file';
@@ -131,7 +130,7 @@ export class LocalNode {
       folder: this.folder,
       logFile: this.logFile,
       state: isDataGone ? { ...state, isDataGone } : state,
-      openToPages: this.#process && openingOf(this.#process, this.record),
+      openToPages: this.lives && !this.isLinked ? 'direct-links' : null,
       isLinked: this.isLinked,
       joins: this.record.joins ?? null,
       ...(this.awaitsData && { awaitsData: true }),

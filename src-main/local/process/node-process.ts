@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { stdioApart } from '../../base/programs/inherited';
 import { signalGroup } from '../../base/programs/process-group';
 import { systemErrorCode } from '../../base/failure';
-import type { Command, NodeIdentity, ProcessEntry } from './process-entry';
-import { isNodeProcess, letsPagesIn, otherProgram } from './process-entry';
+import type { NodeIdentity, ProcessEntry } from './process-entry';
+import { isNodeProcess, otherProgram } from './process-entry';
 import type { ProcessTable } from './process-table';
 import { prlimit } from './prlimit';
 
@@ -31,8 +31,6 @@ export class NodeProcess {
   /** ISO 8601. */
   readonly startedAt: string;
   readonly adopted: boolean;
-  /** See `letsPagesIn`. */
-  readonly openToPages: boolean;
   readonly ended: Promise<ProcessEnd>;
   readonly #identity: NodeIdentity;
   readonly #table: ProcessTable;
@@ -45,19 +43,13 @@ export class NodeProcess {
   #setEnded: (end: ProcessEnd) => void = () => undefined;
 
   private constructor(
-    {
-      pid,
-      startedAt,
-      child,
-      command,
-    }: { pid: number; startedAt: string; child: ChildProcess | null; command: Command },
+    { pid, startedAt, child }: { pid: number; startedAt: string; child: ChildProcess | null },
     identity: NodeIdentity,
     table: ProcessTable,
   ) {
     this.pid = pid;
     this.startedAt = startedAt;
     this.adopted = child === null;
-    this.openToPages = letsPagesIn(command);
     this.#child = child;
     this.#identity = identity;
     this.#table = table;
@@ -80,9 +72,8 @@ export class NodeProcess {
     if (pid === undefined) return new Promise((resolve) => child.once('error', resolve));
     child.unref();
     child.on('error', () => undefined);
-    const command = { kind: 'arguments', all: plan.arguments } as const;
     const startedAt = new Date().toISOString();
-    const own = new NodeProcess({ pid, startedAt, child, command }, plan.identity, table);
+    const own = new NodeProcess({ pid, startedAt, child }, plan.identity, table);
     child.once('exit', (code, signal) => {
       own.#killRest();
       own.#finish(signal === null ? { kind: 'exited', code: code ?? 0 } : { kind: 'signalled', signal });

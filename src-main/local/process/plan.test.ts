@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterTuning } from '@shared/contract/local';
 import { defaultTuning } from '@shared/contract/local';
 import { nodeArguments, nodeEnvironment } from './plan';
-import { letsPagesIn } from './process-entry';
 import type { ClusterRecord } from '../record/record';
 
 function record(tuning: Partial<ClusterTuning> = {}): ClusterRecord {
@@ -101,15 +100,6 @@ describe('web pages', () => {
       '--cors=http://127.0.0.1:8080',
     ]);
     expect(all).toContain('--host-whitelist=127.0.0.1,localhost');
-  });
-
-  it.each([
-    ['one of ours', started(), false],
-    ['one whose user asked for the gateway', started('-enable-grpc-gateway'), false],
-    ['one of an earlier app', ['/opt/etcd', '--name=n1', '--data-dir=/enable-grpc-gateway=x'], true],
-  ])('are let in by %s: %s', (_name, all, lets) => {
-    expect(letsPagesIn({ kind: 'arguments', all })).toBe(lets);
-    expect(letsPagesIn({ kind: 'line', line: all.join(' ') })).toBe(lets);
   });
 });
 

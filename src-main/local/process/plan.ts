@@ -7,8 +7,7 @@ import { CERTIFICATE_FLAG } from './peer-tls';
 /** No page has this origin: browsers refuse port 1 (Fetch standard, "bad port"). */
 const NOBODYS_ORIGIN = 'http://127.0.0.1:1';
 
-/** The flag that a process has which an app started that closes its nodes to web pages. */
-export const GATEWAY = 'enable-grpc-gateway';
+const GATEWAY = 'enable-grpc-gateway';
 
 /**
  * Keeps web pages out. By default etcd answers HTTP requests of every page in the user's browser, under any name that

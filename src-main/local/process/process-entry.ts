@@ -1,5 +1,4 @@
-import { flagName } from '../record/tuning';
-import { GATEWAY, identityArguments } from './plan';
+import { identityArguments } from './plan';
 
 /** A process as the system's table shows it. */
 export interface ProcessEntry {
@@ -55,13 +54,6 @@ export function hasArgument(command: Command, argument: string): boolean {
 export function flagValue(command: Command, name: string): string {
   const words = command.kind === 'arguments' ? command.all : command.line.split(/ (?=--)/);
   return words.find((word) => word.startsWith(`--${name}=`))?.slice(`--${name}=`.length) ?? '';
-}
-
-/** Whether the process was started in a way that lets every web page in, and nobody asked for it. */
-export function letsPagesIn(command: Command): boolean {
-  return command.kind === 'arguments'
-    ? !command.all.some((argument) => flagName(argument) === GATEWAY)
-    : !new RegExp(` --?${GATEWAY}[= ]`).test(`${command.line} `);
 }
 
 /** The entry's program when it is neither the node's binary nor the file that it resolved to; else null. */

@@ -44,12 +44,8 @@ export default {
   restartNodes: 'Restart {n} node | Restart {n} nodes, one by one',
 
   openToPages: {
-    title: 'Any web page you open can read and write {name}',
-    text: 'An earlier Quorate started its nodes with etcd’s defaults, which let every page of a browser on this machine use etcd’s HTTP gateway. A restart closes it; data, etcdctl and other clients stay as they are.',
-    peerTitle: 'A malicious web page can write keys to {name}',
-    directLinks:
-      'One node still has the open peer port that “Keep running” needed. A restart closes it; while another node is down, that can interrupt writes. | {n} nodes still have the open peer ports that “Keep running” needed. A restart closes them; while another node is down, that can interrupt writes.',
-    plainPort: 'An earlier Quorate started its nodes with unprotected peer ports. A restart protects them.',
+    title: 'A malicious web page can write keys to {name}',
+    text: 'One node still has the open peer port that “Keep running” needed. A restart closes it; while another node is down, that can interrupt writes. | {n} nodes still have the open peer ports that “Keep running” needed. A restart closes them; while another node is down, that can interrupt writes.',
   },
 
   stillLinked: {

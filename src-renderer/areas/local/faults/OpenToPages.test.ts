@@ -35,14 +35,6 @@ it('says nothing of a cluster that no page can use, nor without a cluster', () =
   expect(show(null).text()).toBe('');
 });
 
-it('names a cluster that pages can use, and restarts the nodes that let them in', async () => {
-  const wrapper = show(openOf('gateway', null, 'gateway'));
-  expect(wrapper.get('[role="status"]').text()).toContain('Any web page you open can read and write demo');
-  expect(wrapper.get('button').text()).toBe('Restart 2 nodes, one by one');
-  await wrapper.get('button').trigger('click');
-  expect(restartNodes).toHaveBeenCalledWith('c1', ['n1', 'n3']);
-});
-
 it('offers to close the peer ports that a cluster no longer needs', async () => {
   const cluster = openOf('direct-links', 'direct-links', null);
   const kept = { ...cluster, keepRunning: true };
@@ -53,11 +45,4 @@ it('offers to close the peer ports that a cluster no longer needs', async () => 
   expect(wrapper.text()).toContain('A malicious web page can write keys to demo');
   await wrapper.get('button').trigger('click');
   expect(restartNodes).toHaveBeenCalledWith('c1', ['n1', 'n2']);
-});
-
-it('offers to restart nodes that an earlier app started with a plain port', async () => {
-  const wrapper = show(openOf('plain-port'));
-  expect(wrapper.text()).toContain('unprotected peer ports');
-  await wrapper.get('button').trigger('click');
-  expect(restartNodes).toHaveBeenLastCalledWith('c1', ['n1']);
 });
