@@ -22,13 +22,3 @@ it.each([
     reason: { kind: 'ended', code: 2, detail },
   });
 });
-
-if (process.platform === 'linux')
-  it('a tied program gets no more memory than it may have', async () => {
-    const { signal } = new AbortController();
-    const limits = { environment: {}, timeoutMs: 60_000, signal, isTied: true, memoryBytes: 2 ** 30 };
-    const allocate = (bytes: number) =>
-      runProgram(process.execPath, ['-e', `Buffer.alloc(${bytes})`], limits);
-    await expect(allocate(2 ** 20)).resolves.toBe('');
-    await expect(allocate(2 ** 31)).rejects.toMatchObject({ reason: { kind: 'ended' } });
-  });

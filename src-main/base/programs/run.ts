@@ -17,8 +17,6 @@ export interface RunOptions {
   readonly signal: AbortSignal;
   /** Whether its children in the background count as part of it, and all end with the app, even a killed one. Not on Windows. */
   readonly isTied?: boolean;
-  /** How much memory a tied program may allocate; mapped files do not count. Only on Linux. Bytes. */
-  readonly memoryBytes?: number;
 }
 
 /** Runs a program to its end and returns its output; throws a `RunError` that explains a failure. */
@@ -46,16 +44,12 @@ const TIE = '( (read _ <&3; kill -s KILL 0) >/dev/null 2>&1 & ); exec "$@" 3<&- 
 function start(
   file: string,
   args: readonly string[],
-  { environment, folder, input, isTied, memoryBytes }: RunOptions,
+  { environment, folder, input, isTied }: RunOptions,
 ): ChildProcess {
   const options = { env: { ...environment }, cwd: folder, detached: ownGroup, windowsHide: true };
   const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
   if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: stdioApart(...stdio) });
-  const limit =
-    memoryBytes && process.platform === 'linux'
-      ? `ulimit -d ${Math.ceil(memoryBytes / 1024)} 2>/dev/null; `
-      : '';
-  const child = spawn('/bin/sh', ['-c', limit + TIE, 'sh', file, ...args], {
+  const child = spawn('/bin/sh', ['-c', TIE, 'sh', file, ...args], {
     ...options,
     stdio: stdioApart(...stdio, 'pipe'),
   });

@@ -104,28 +104,6 @@ it.each([
   expect(readBolt(file, 'cluster', 'clusterVersion')).toBeNull();
 });
 
-it('entries that overlap do not take more than their page', () => {
-  const overlapping = (more: number) => {
-    const page = Buffer.alloc(16 + 1000 * 16);
-    page.writeUInt16LE(0x02, 8);
-    page.writeUInt16LE(1000, 10);
-    page.writeUInt32LE(more, 12);
-    for (let at = 16; at < page.length; at += 16) {
-      page.writeUInt32LE(page.length - at, at + 4);
-      page.writeUInt32LE(17, at + 8);
-      page.writeUInt32LE(10_000_000, at + 12);
-    }
-    return page;
-  };
-  writeFileSync(file, withLarge(overlapping));
-  let bytes = 0;
-  const read = () => {
-    for (const [key, value] of boltEntries(file, 'key')) bytes += key.length + value.length;
-  };
-  expect(read).toThrow();
-  expect(bytes).toBeLessThan(4096 * PAGE);
-});
-
 /** Where `database` has the page that is inside its bucket. */
 const INLINE = 2 * PAGE + 32 + 'cluster'.length + 16;
 
@@ -150,7 +128,6 @@ it.each<[string, (whole: Buffer) => unknown]>([
       whole.writeBigUInt64LE(5n, PAGE + 48);
     },
   ],
-  ['a transaction that would wrap around', (whole) => whole.fill(0xff, PAGE + 64, PAGE + 72)],
   ['a page with the ID of another', (whole) => whole.writeBigUInt64LE(3n, 2 * PAGE)],
   ['a page beyond the last one in use', (whole) => whole.writeBigUInt64LE(2n, PAGE + 56)],
   ['more pages than its file', (whole) => whole.writeBigUInt64LE(2n ** 33n, PAGE + 56)],

@@ -28,8 +28,6 @@ const BUCKET = 0x01;
 /** A file begins with its meta pages, which belong to no tree. */
 const META_PAGES = 2n;
 const NO_FREELIST = 2n ** 64n - 1n;
-/** No real file gets this far. Near 2^64, the next commit would wrap around, and the other meta page would count. */
-const LAST_TRANSACTION = 2n ** 53n;
 /** With this count, a freelist has its real length in its first element. */
 const LONG_FREELIST = 0xffff;
 /** A check takes a byte of memory for each page. With etcd's usual page size these are 256 GiB; etcd advises 8 at most. */
@@ -180,12 +178,10 @@ function checkedPagesOf(descriptor: number): PageAt {
 
 function pagesOf(descriptor: number, mostBytes: number): PageAt {
   const { size } = fstatSync(descriptor);
-  const { pageSize, root, freelist, pages } = newestMeta(descriptor, size);
-  // bbolt takes memory for each page. Free ones at the end may never have been written.
+  const { pageSize, root, pages } = newestMeta(descriptor, size);
+  // The file was cut off. Free pages at its end may never have been written, so half of the size is enough.
   if (pages * pageSize > 2 * size) throw new BoltDamaged();
-  // bbolt frees as many pages as the freelist's header claims.
-  if (freelist !== NO_FREELIST) readPage(descriptor, { id: freelist, pageSize, size });
-  // A tree has each page once; in that of a damaged file they may lead in circles, or overlap.
+  // A tree has each page once. In a damaged file, pages may form a cycle.
   let left = Math.min(size, mostBytes);
   return (id = root) => {
     const page = readPage(descriptor, { id, pageSize, size });
@@ -227,9 +223,7 @@ function newestMeta(descriptor: number, size: number): Meta {
   if (!first || !isPageSize(first.pageSize)) throw new BoltDamaged();
   const second = metaAt(descriptor, first.pageSize) ?? first;
   if (second.pageSize !== first.pageSize) throw new BoltDamaged();
-  const newest = second.transaction > first.transaction ? second : first;
-  if (newest.transaction > LAST_TRANSACTION) throw new BoltDamaged();
-  return newest;
+  return second.transaction > first.transaction ? second : first;
 }
 
 /** Looks for the second meta page at every page size, as bbolt does. null unless there is exactly one. */
@@ -336,7 +330,7 @@ function childAt(branch: Buffer, index: number): readonly [firstKey: Buffer, id:
   return [branch.subarray(from, end), branch.readBigUInt64LE(at + 8)];
 }
 
-/** Whoever takes the entries can rest between them: only a leaf that is a whole tree may be empty. */
+/** The entries of the tree under `page`, in order. Only a leaf that is a whole tree may be empty. */
 function* entriesUnder(
   pageAt: PageAt,
   page: Buffer,
@@ -349,19 +343,13 @@ function* entriesUnder(
   const count = page.readUInt16LE(10);
   if ((flags !== LEAF && flags !== BRANCH) || level === DEEPEST) throw new BoltDamaged();
   if (count === 0 && (level > 0 || flags === BRANCH)) throw new BoltDamaged();
-  // Entries that overlap could be thousands of times as large as their page.
-  let left = page.length;
   for (let index = 0; index < count; index++) {
     if (flags & LEAF) {
       const entry = entryAt(page, index);
-      left -= entry[0].length + entry[1].length;
-      if (left < 0) throw new BoltDamaged();
       check?.(entry[0], LEAF);
       yield entry;
     } else {
       const [first, next] = childAt(page, index);
-      left -= first.length;
-      if (left < 0) throw new BoltDamaged();
       check?.(first, BRANCH);
       yield* entriesUnder(pageAt, pageAt(next), check, path);
     }

@@ -56,8 +56,6 @@ export function idIn(log: string, of: keyof typeof ID_FIELDS): string | null {
 const [STATE, COMMIT] = [3, 3];
 /** A log is read in pieces of this size. Bytes. */
 const PIECE = 2 ** 18;
-/** etcd begins a new file after 64 MB and one more batch of entries. Bytes. */
-const MOST_READ = 2 ** 28;
 
 /**
  * The last entry that a log says is committed; null when it does not say. Reads its newest file, which begins with the state so
@@ -81,7 +79,7 @@ export async function commitIn(log: string): Promise<bigint | null> {
 async function eachRecord(file: string, take: (record: Fields) => void): Promise<void> {
   const [handle, piece] = [await openRegular(file, 'read'), Buffer.alloc(PIECE)];
   try {
-    for (let position = 0; position < MOST_READ;) {
+    for (let position = 0; ;) {
       const bytes = piece.subarray(0, (await handle.read(piece, 0, PIECE, position)).bytesRead);
       let at = 0;
       while (at + LENGTH <= bytes.length) {

@@ -20,7 +20,6 @@ const UNFINISHED = `${FILE}.new`;
  * is finished later.
  */
 const DELETED = '.deleted-';
-const MOST_PORTS = 100;
 
 /** A record that cannot be used; everything in its folder stays as it is. */
 export interface UnreadableRecord {
@@ -207,10 +206,10 @@ function nameIn(text: string): Pick<UnreadableRecord, 'name'> {
   }
 }
 
-/** Those of `portsOf`. Only a crafted text has more than `MOST_PORTS`, and it must not reserve them all. */
+/** The ports that `portsOf` would give. */
 function portsIn(text: string): number[] {
   const found = text.match(/"(?:clientPort|peerPort|movedFrom)":\s*\d{1,5}\b/g) ?? [];
-  return found.slice(0, MOST_PORTS).map((field) => Number(field.replace(/\D/g, '')));
+  return found.map((field) => Number(field.replace(/\D/g, '')));
 }
 
 /** If it cannot be erased now, the next start tries again; the cluster is gone either way. */

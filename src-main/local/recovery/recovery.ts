@@ -22,7 +22,7 @@ import { SnapshotTool } from './snapshot-tool';
 /** The first node reads all of its database, and then waits for up to two election timeouts of 50 s at most. Milliseconds. */
 const SERVES_WITHIN_MS = 180_000;
 
-/** Only a crafted file has a higher revision. Later restores do not follow it, so an honest file brings the cluster back. */
+/** Later restores are not raised above a higher revision than this, so one odd file cannot use up the revisions for good. */
 const MOST_RAISED = 2n ** 53n;
 /** A file with a higher revision is refused, because a restore could raise it beyond what Quorate accepts. */
 const MOST_RESTORED = 2n ** 61n;

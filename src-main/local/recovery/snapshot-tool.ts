@@ -16,8 +16,6 @@ import { hasChecksum } from './snapshot-contents';
 
 /** A snapshot can have gigabytes, and the disk may be slow. Milliseconds. */
 const LIMIT_MS = 10 * 60_000;
-/** A crafted file of a few kB can make the tool take all memory. Bytes. */
-const memoryFor = (size: number) => 2 ** 30 + 4 * size;
 /**
  * How far the revisions of a restored cluster are raised, so that they are above all that clients have seen: what etcd advises.
  * https://etcd.io/docs/v3.6/op-guide/recovery/#restoring-with-revision-bump
@@ -62,7 +60,7 @@ export class SnapshotTool {
     const [first = name] = places;
     const program = { path: places.find((place) => existsSync(place)) ?? first, version, signal };
     if (!existsSync(program.path)) throw unusable(program, { kind: 'missing' });
-    const help = await run(program, '', 0, '--help').catch((error: unknown) => {
+    const help = await run(program, '', '--help').catch((error: unknown) => {
       throw error instanceof RunError ? unusable(program, error.reason) : error;
     });
     // etcdctl 3.6 answers with the help of its other commands.
@@ -79,7 +77,6 @@ export class SnapshotTool {
     await run(
       this.program,
       file,
-      size,
       `--name=${node.name}`,
       `--data-dir=${dataFolder}`,
       `--initial-advertise-peer-urls=${peerUrl(node)}`,
@@ -93,20 +90,15 @@ export class SnapshotTool {
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: cause.reason }, { cause });
     });
     const database = databaseOf(dataFolder);
-    // A node would dial a member that a crafted file kept, and take its writes. 3.4 neither reads nor clears this list.
+    // The node would dial any member that is left from the file, and accept its writes. 3.4 neither reads nor clears this list.
     if (compareMinors(this.program.version, '3.5') >= 0 && hasMoreEntries(database, 'members', 1))
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     return readBolt(database, 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;
   }
 }
 
-/** Runs `snapshot restore` for a file of `size` bytes. Throws as `runProgram`, and RESTORE_TOOL_UNUSABLE for a planted tool. */
-async function run(
-  program: Program,
-  file: string,
-  size: number,
-  ...flags: readonly string[]
-): Promise<string> {
+/** Runs `snapshot restore`. Throws as `runProgram`, and RESTORE_TOOL_UNUSABLE for a planted tool. */
+async function run(program: Program, file: string, ...flags: readonly string[]): Promise<string> {
   const { path, version, signal } = program;
   if (await mayBePlanted(path)) throw unusable(program, { kind: 'planted' });
   return runProgram(path, ['snapshot', 'restore', ...flags, '--', file], {
@@ -114,7 +106,6 @@ async function run(
     timeoutMs: LIMIT_MS,
     signal,
     isTied: true,
-    memoryBytes: memoryFor(size),
   });
 }
 
