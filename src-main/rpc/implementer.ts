@@ -3,9 +3,8 @@ import { type AnySchema, getEventIteratorSchemaDetails } from '@orpc/contract';
 import { implement } from '@orpc/server';
 import { contract } from '@shared/contract/contract';
 import { Failure } from '../base/failure';
-import { type Log, silentLog } from '../base/log';
+import type { Log } from '../base/log';
 import { isOpenToAudience } from './audience';
-import { audienceTurn } from './audience-turn';
 import { asContractError } from './errors';
 import type { CallContext } from './open-streams';
 import { closing } from './streams';
@@ -19,41 +18,28 @@ const WHOLE_VALUES: ReadonlySet<string> = new Set(['keys.get', 'watch.event']);
 /**
  * The contract, ready for its procedures. Anything that a procedure throws, at once or in its stream, leaves as an
  * error of the contract. A stream is refused with TOO_MANY_STREAMS, before it is opened, when its transport has so many.
- * The audience's calls count as streams until they are answered, and each call and each value waits for `audienceTurn`.
  */
 export function implementer(log: Log) {
-  // The audience can fail calls without end, which would push everything else out of the log.
-  const bugsOnly: Log = { ...silentLog, error: (message, fields) => log.error(message, fields) };
   return implement(contract)
     .$context<CallContext>()
     .use(async ({ next, path, signal, context, procedure }, input) => {
       // After an abort nobody receives the error, and it is usually the cancellation itself.
       const explained = (error: unknown) =>
-        signal?.aborted ? error : asContractError(error, path.join('.'), context.isAudience ? bugsOnly : log);
+        signal?.aborted ? error : asContractError(error, path.join('.'), log);
       let ended: (() => void) | undefined;
       try {
         if (context.isAudience && !isOpenToAudience(path.join('.'), input))
           throw new Failure('VIEW_ONLY', {});
-        const streams = isStream(procedure['~orpc'].outputSchema);
-        if (streams || context.isAudience) ended = context.streams.add();
-        if (context.isAudience) {
-          await audienceTurn(signal);
-          signal?.throwIfAborted();
-        }
+        if (isStream(procedure['~orpc'].outputSchema)) ended = context.streams.add();
         if (context.receipts && WHOLE_VALUES.has(path.join('.'))) {
           await context.receipts.caughtUp(signal);
           signal?.throwIfAborted();
         }
         const result = await next();
-        if (!streams) ended?.();
-        if (!streams || !ended) return result;
-        const value = async (told: unknown) => {
-          if (context.isAudience) await audienceTurn(signal);
-          return told;
-        };
+        if (!ended) return result;
         const error = (failure: unknown) => Promise.resolve(explained(failure));
         const output = result.output as AsyncGenerator<unknown, void, void>;
-        const mapped = mapEventIterator(output, { value, error });
+        const mapped = mapEventIterator(output, { value: (value) => Promise.resolve(value), error });
         return { ...result, output: closing(paced(mapped, context, signal), ended, signal) };
       } catch (error) {
         ended?.();

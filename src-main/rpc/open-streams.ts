@@ -3,25 +3,20 @@ import { Failure } from '../base/failure';
 /** Streams that one transport may have open at once. A window with all that it can show has a hundred. */
 export const MOST_STREAMS = 1000;
 
-/** The audience's window has six, and a few calls that wait for their turn. */
-const MOST_OF_AUDIENCE = 20;
-
 /** The streams that are open on one transport. */
 export class OpenStreams {
   #count = 0;
-
-  constructor(readonly limit = MOST_STREAMS) {}
 
   get count(): number {
     return this.#count;
   }
 
   /**
-   * Counts one more until the result is called, which may be called again. Fails with TOO_MANY_STREAMS when so many are
-   * open already.
+   * Counts a stream until the returned function is called; calling that again does nothing. Fails with TOO_MANY_STREAMS
+   * at the limit.
    */
   add(): () => void {
-    if (this.#count >= this.limit) throw new Failure('TOO_MANY_STREAMS', { limit: this.limit });
+    if (this.#count >= MOST_STREAMS) throw new Failure('TOO_MANY_STREAMS', { limit: MOST_STREAMS });
     this.#count++;
     let isOpen = true;
     return () => {
@@ -43,7 +38,5 @@ export interface CallContext {
 
 /** For a new transport. */
 export function callContext(about: Omit<CallContext, 'streams'> = {}): { readonly context: CallContext } {
-  return {
-    context: { ...about, streams: new OpenStreams(about.isAudience ? MOST_OF_AUDIENCE : MOST_STREAMS) },
-  };
+  return { context: { ...about, streams: new OpenStreams() } };
 }

@@ -16,8 +16,8 @@ const TICKET_LIFE_MS = 60_000;
  * of another port can read the key. Whoever has the token can also get a ticket instead, valid once and briefly: for
  * a browser that a program starts.
  *
- * Any web page can make a browser send requests to loopback. So the Host must be one of ours, which excludes an
- * attacker's name that points here, and a WebSocket must come from one of our pages.
+ * Any web page can make a browser send requests to loopback. So the Host must be one of ours, which excludes a
+ * foreign name that points here (DNS rebinding), and a WebSocket must come from one of our pages.
  */
 export class Access {
   /** 256 random bits, part of the printed address. */
@@ -127,9 +127,9 @@ export class Access {
   }
 
   #hasSession({ headers }: IncomingMessage): boolean {
-    // Another server of this machine can set more cookies of this name. Only those of the right length cost a comparison.
-    const values = new RegExp(`(?<=(?:^|; ?)${this.#cookie}=)[^;]{${this.#session.length}}(?=;|$)`, 'g');
-    return headers.cookie?.match(values)?.some((value) => sameText(value, this.#session)) ?? false;
+    // Another server of this machine can set more cookies of this name.
+    const cookies = headers.cookie?.split(/; ?/) ?? [];
+    return cookies.some((cookie) => sameText(cookie, `${this.#cookie}=${this.#session}`));
   }
 }
 

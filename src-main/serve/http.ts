@@ -10,7 +10,6 @@ import { texts } from '../base/texts';
 import type { Access } from './access';
 import { DOOR_SCRIPT_PATH, doorScript, signedInPage, signInPage, tooManyCookiesPage } from './door-pages';
 import { pinnedPage } from './pinned-page';
-import type { Refusals } from './refusals';
 
 const HTML = 'text/html; charset=utf-8';
 const SCRIPT = 'text/javascript; charset=utf-8';
@@ -34,14 +33,13 @@ const LINGER_MS = 1000;
 export function requestListener(
   site: ReadonlyMap<string, SiteFile>,
   access: Access,
-  refusals: Refusals,
   log: Log,
 ): RequestListener {
   const files = readingOnce(site);
   return (request, response) => {
     response.once('finish', () => {
       if (response.statusCode === 401 || response.statusCode === 421)
-        refusals.add(String(response.statusCode));
+        log.warn('a request was refused', { reason: String(response.statusCode) });
     });
     answer(request, response, access, files).catch((error: unknown) => {
       log.error('a request failed', { url: request.url, reason: errorText(error) });
@@ -75,7 +73,7 @@ interface Content extends SiteFile {
   readonly inlineScript?: string;
 }
 
-/** Answers share the bytes of a file, because one connection can ask for it hundreds of times without reading any. */
+/** Reads and compresses each file once, at its first request. */
 function readingOnce(site: ReadonlyMap<string, SiteFile>): Files {
   const contents = new Map<string, Promise<Content>>();
   const read = async (path: string, found: SiteFile): Promise<Content> => {
@@ -114,8 +112,7 @@ async function answer(
     return;
   }
   const [path = '/', query = ''] = (request.url ?? '/').split('?', 2);
-  // A token needs no decoding, and URLSearchParams takes 20 ms for a query of invalid escapes.
-  const given = /(?:^|&)token=([^&]*)/.exec(query)?.[1] ?? null;
+  const given = new URLSearchParams(query).get('token');
   if (path === '/ticket' && given !== null && access.isToken(given)) {
     send(response, 200, TEXT, access.makeTicket());
     return;

@@ -11,7 +11,6 @@ import { DisposableStore } from '../base/lifecycle';
 import { LiveValue, pause, SIGNAL_INTERVAL_MS } from '../base/live';
 import { silentLog } from '../base/log';
 import type { ServedRouter } from '../areas';
-import { Refusals } from './refusals';
 import { serveSockets } from './sockets';
 import { until } from '../../test/support/until';
 import { implementer } from '../rpc/implementer';
@@ -25,23 +24,22 @@ afterEach(async () => {
 });
 
 /** Serves the procedures on a port of its own, and opens a socket to them. */
-async function served(router: object, { isAudience = false, autoPong = true } = {}) {
+async function served(router: object, { autoPong = true } = {}) {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   store.defer(() => void server.close());
   const access = {
-    isAudience: () => isAudience,
+    isAudience: () => false,
     audienceLink: '',
     countersign: '',
     refusedUpgrade: () => null,
   };
-  const refusals = store.add(new Refusals(silentLog));
-  store.add(serveSockets(server, router as unknown as ServedRouter, { access, refusals, log: silentLog }));
+  store.add(serveSockets(server, router as unknown as ServedRouter, { access, log: silentLog }));
   const address = server.address();
   const port = typeof address === 'object' ? address?.port : 0;
   const socket = new WebSocket(`ws://127.0.0.1:${port ?? 0}/rpc`, { autoPong });
   store.defer(() => socket.terminate());
-  await once(socket, isAudience ? 'open' : 'message');
+  await once(socket, 'message');
   const websocket = socket as unknown as globalThis.WebSocket;
   return { socket, link: new RPCLink({ websocket, ...wire }) };
 }
@@ -139,24 +137,7 @@ it('a state that changes faster than the link carries it is skipped, and its las
   expect([2, 3]).toContain(count);
 });
 
-it('a message of the audience in a hundred fragments ends its socket', async () => {
-  const { socket } = await served({}, { isAudience: true });
-  for (let count = 0; count < 100; count++) socket.send('', { fin: false });
-  await until('the socket is closed', () => socket.readyState === WebSocket.CLOSED);
-});
-
-it('the sockets of the audience have a limit of their own, whatever becomes of their connections', async () => {
-  const { url } = (await served({}, { isAudience: true })).socket;
-  const join = () => {
-    const socket = new WebSocket(url);
-    store.defer(() => socket.terminate());
-    return once(socket, 'open');
-  };
-  for (let count = 1; count < 450; count++) await join();
-  await expect(join()).rejects.toThrow('503');
-});
-
-it('refused upgrades are closed although the other side does not, and are logged once and counted', async () => {
+it('refused upgrades are closed although the other side does not, and are logged', async () => {
   const server = createServer();
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -170,8 +151,7 @@ it('refused upgrades are closed although the other side does not, and are logged
   const said: unknown[] = [];
   const log = { ...silentLog, warn: (message: string, fields?: object) => said.push([message, fields]) };
   const router = {} as unknown as ServedRouter;
-  const refusals = new Refusals(log);
-  const serving = serveSockets(server, router, { access, refusals, log });
+  const serving = serveSockets(server, router, { access, log });
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('no port');
   const closed = Array.from({ length: 20 }, async () => {
@@ -188,11 +168,7 @@ it('refused upgrades are closed although the other side does not, and are logged
   await until('the server has closed them all', async () => (await connections(server)) === 0);
   for (const socket of sockets) socket.destroy();
   await serving.dispose();
-  refusals.dispose();
-  expect(said).toEqual([
-    ['a request was refused', { reason: 'no-session' }],
-    ['more requests were refused', { reason: 'no-session', count: 19 }],
-  ]);
+  expect(said).toEqual(Array(20).fill(['a request was refused', { reason: 'no-session' }]));
 });
 
 function connections(server: Server): Promise<number> {

@@ -1,7 +1,5 @@
-import { EventEmitter } from 'node:events';
 import { expect, it } from 'vitest';
-import type { WebSocket } from 'ws';
-import { heldBack, Unanswered } from './unanswered';
+import { Unanswered } from './unanswered';
 
 const MIB = 2 ** 20;
 const turn = () => new Promise((resolve) => setImmediate(resolve));
@@ -48,20 +46,4 @@ it('small requests are never held back', () => {
   const { read, seen } = reader(Array<number>(1000).fill(60 * 1024));
   read();
   expect(seen.taken).toBe(1000);
-});
-
-it('the calls of many sockets that close together are ended in slices', async () => {
-  let ended = 0;
-  const endSlowly = () => {
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2);
-    ended++;
-  };
-  for (let count = 0; count < 50; count++) {
-    const socket = Object.assign(new EventEmitter(), { send: () => undefined });
-    heldBack(socket as unknown as WebSocket, () => true).addEventListener('close', endSlowly);
-    socket.emit('close');
-  }
-  await turn();
-  expect(ended).toBeLessThan(10);
-  await expect.poll(() => ended).toBe(50);
 });

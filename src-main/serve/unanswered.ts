@@ -1,5 +1,4 @@
-import type { MessageEvent, WebSocket } from 'ws';
-import { Slices } from '../base/pace/slices';
+import type { WebSocket } from 'ws';
 
 /** Requests above this size count. Bytes. */
 const LARGE = 64 * 1024;
@@ -30,46 +29,4 @@ export class Unanswered {
       if (this.#bytes <= MOST) this.#socket.resume();
     }
   }
-}
-
-/** What the RPC library uses of a socket. */
-type Served = Pick<WebSocket, 'send' | 'addEventListener'>;
-/** The library's promise settles when the message was answered. */
-type Take = (event: MessageEvent) => Promise<unknown>;
-
-/** Each ends the calls of a socket that has closed. Hundreds of sockets can close in one turn. */
-const ends: (() => void)[] = [];
-const ending = new Slices((deadline) => {
-  do ends.shift()?.();
-  while (ends.length > 0 && performance.now() < deadline);
-  return ends.length === 0;
-});
-
-function endLater(end: () => void): void {
-  ends.push(end);
-  ending.start();
-}
-
-/** Decides whether and when a message is served. */
-export type Gate = (data: unknown, serve: () => void) => void;
-
-/** The socket for the RPC library, held back by `gate` and by `Unanswered`. */
-export function heldBack(socket: WebSocket, gate: Gate): Served {
-  const unanswered = new Unanswered(socket);
-  const listen = (type: 'message' | 'close', listener: Take & (() => void)) => {
-    // The library ends only the calls that it has decoded, and the last one can arrive in the same turn as the close.
-    if (type === 'close') socket.on(type, () => endLater(() => listener()));
-    else
-      socket.addEventListener(type, (event) => {
-        gate(event.data, () => void unanswered.during(sizeOf(event.data), () => listener(event)));
-      });
-  };
-  return { send: socket.send.bind(socket), addEventListener: listen as Served['addEventListener'] };
-}
-
-function sizeOf(data: MessageEvent['data']): number {
-  if (typeof data === 'string') return data.length;
-  return Array.isArray(data)
-    ? data.reduce((total, { byteLength }) => total + byteLength, 0)
-    : data.byteLength;
 }
