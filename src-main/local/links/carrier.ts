@@ -61,7 +61,7 @@ export class Carrier {
     const relays = new Set<Relay>();
     const ruleOf = (way: Way) => this.#ruleOf(way);
     // etcd ends its half of a connection first, and then still reads.
-    const server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, (inbound) => {
+    const server = createServer({ allowHalfOpen: true }, (inbound) => {
       const relay = new Relay(inbound, { port, listens, ruleOf });
       relays.add(relay);
       inbound.once('close', () => relays.delete(relay));

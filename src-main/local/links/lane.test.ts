@@ -41,20 +41,3 @@ it('a sender waits while the receiver at the end of a slow link does not read, a
   expect(received).toBe(sent * PIECE.length);
   expect(from.isPaused()).toBe(false);
 });
-
-it('many slow links share one limit, and closed ones give their share back', async () => {
-  /** How many pieces a new lane takes before its sender has to wait. */
-  function fill(): number {
-    const [from, to] = [new Socket(), new Socket()];
-    sockets.push(from, to);
-    const lane = new Lane(from, to);
-    lane.obey({ ...slow, delayMs: 60_000 });
-    let sent = 0;
-    for (; !from.isPaused(); sent++) lane.send(PIECE);
-    return sent;
-  }
-  const taken = Array.from({ length: 20 }, fill);
-  expect([taken[0], taken.at(-1)]).toEqual([9, 1]);
-  await Promise.all(sockets.splice(0).map((socket) => once(socket.destroy(), 'close')));
-  expect(fill()).toBe(9);
-});

@@ -4,10 +4,6 @@ import type { LinkRule } from './protocol';
 
 /** What is held back at most before the sender has to wait. A link of 1 Gbit/s holds as much in 60 ms. */
 const MOST_HELD = 8 * 2 ** 20;
-/** Above this total, each lane may hold only `MOST_HELD_IF_CROWDED`: any local user can open hundreds. Bytes. */
-const MOST_HELD_BY_ALL = 8 * MOST_HELD;
-const MOST_HELD_IF_CROWDED = 2 ** 16;
-let heldByAll = 0;
 /** A throttled piece is passed on bit by bit, this often: etcd closes a connection that is silent for 5 s. Milliseconds. */
 const TRICKLE_MS = 100;
 
@@ -74,16 +70,11 @@ export class Lane {
   }
 
   get #isFull(): boolean {
-    return this.#heldBytes > (heldByAll > MOST_HELD_BY_ALL ? MOST_HELD_IF_CROWDED : MOST_HELD);
-  }
-
-  #count(bytes: number): void {
-    this.#heldBytes += bytes;
-    heldByAll += bytes;
+    return this.#heldBytes > MOST_HELD;
   }
 
   #takeHeld(): Held[] {
-    this.#count(-this.#heldBytes);
+    this.#heldBytes = 0;
     return this.#held.splice(0);
   }
 
@@ -98,7 +89,7 @@ export class Lane {
     const takes = bytesPerSecond ? (bytes.length / bytesPerSecond) * 1000 : 0;
     this.#free = Math.max(this.#free + takes, now + wait + takes);
     this.#held.push({ bytes, due: this.#free });
-    this.#count(bytes.length);
+    this.#heldBytes += bytes.length;
   }
 
   /** Sends what is due as far as the receiver takes it, and goes on when it takes more or when the next piece is due. */
@@ -108,7 +99,7 @@ export class Lane {
     let [next] = this.#held;
     for (; next && next.due <= now + 0.5 && !this.#isWriting; [next] = this.#held) {
       this.#held.shift();
-      this.#count(-next.bytes.length);
+      this.#heldBytes -= next.bytes.length;
       this.#to.write(next.bytes, this.#written);
     }
     if (next && !this.#isWriting) this.#trickle(next, now);
@@ -125,7 +116,7 @@ export class Lane {
     if (through < (perMs * TRICKLE_MS) / 2) return;
     this.#to.write(piece.bytes.subarray(0, through), this.#written);
     piece.bytes = piece.bytes.subarray(through);
-    this.#count(-through);
+    this.#heldBytes -= through;
   }
 }
 

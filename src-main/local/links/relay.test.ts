@@ -36,7 +36,7 @@ async function linked(place: string) {
   const node = createServer({ allowHalfOpen: true }).listen(
     place === 'socket' ? { path } : { port: 0, host: '127.0.0.1' },
   );
-  const door = createServer({ allowHalfOpen: true, pauseOnConnect: true }).listen(0, '127.0.0.1');
+  const door = createServer({ allowHalfOpen: true }).listen(0, '127.0.0.1');
   await Promise.all([once(node, 'listening'), once(door, 'listening')]);
   const { port } = door.address() as AddressInfo;
   const asking = connect({ port, host: '127.0.0.1', allowHalfOpen: true, noDelay: true });
@@ -156,9 +156,3 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
     });
   },
 );
-
-it('a stranger who sends thousands of requests at once is not listened to', async () => {
-  const { asking, asked } = await linked('port');
-  asking.on('error', () => undefined).end('\r\n\r\n'.repeat(10_000));
-  expect((await read(asked)).length).toBeLessThan(1000);
-});

@@ -2,14 +2,13 @@ import { connect, type Socket } from 'node:net';
 import { dialPeerSocket } from '../process/peer-socket';
 import { dialPeerTls } from '../process/peer-tls';
 import { Lane } from './lane';
-import { borrowBuffer, intoOneBuffer, readIntoOneBuffer, returnBuffers } from './one-buffer';
 import type { LinkRule, Place } from './protocol';
 import { readHead, type RequestHead } from './request-head';
 
 /** etcd sends the head of a request at once. Milliseconds. */
 const HEAD_WITHIN_MS = 10_000;
-/** Requests in one read, at most. etcd waits for each answer; a stranger's 100,000 would hold up the links of all nodes. */
-const MOST_AT_ONCE = 16;
+/** The most that one read from a node takes. Bytes. */
+const READ_BYTES = 64 * 1024;
 
 /** What etcd answers at its client port under a name that is not ours. */
 const REFUSAL = 'HTTP/1.1 421 Misdirected Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n';
@@ -33,20 +32,18 @@ export class Relay {
   #unread: Buffer = Buffer.alloc(0);
   /** Bytes of a body that are still to come. */
   #body = 0;
-  /** Whether what comes needs no more reading. */
+  /** Whether further bytes are passed on without parsing. */
   #isRead = false;
   /** Ends a connection that sends no request, or not all of one. */
   #patience: ReturnType<typeof setTimeout> | undefined;
 
-  /** `port` is the peer port of the node that `accepted` wants, which listens at `listens`. See `readIntoOneBuffer`. */
+  /** `port` is the peer port of the node that `inbound` wants, which listens at `listens`. */
   constructor(
-    accepted: Socket,
+    inbound: Socket,
     { port, listens, ruleOf }: { port: number; listens: Place; ruleOf: (way: Way) => LinkRule | null },
   ) {
-    const [forRequests, forAnswers] = [borrowBuffer(), borrowBuffer()];
-    const inbound = readIntoOneBuffer(accepted, forRequests, (bytes) => this.#take(bytes));
-    const outbound = dial(listens, forAnswers, (bytes) => this.#answers.send(bytes));
-    returnBuffers([forRequests, forAnswers], [inbound, outbound]);
+    inbound.on('data', (bytes: Buffer) => this.#take(bytes));
+    const outbound = dial(listens, (bytes) => this.#answers.send(bytes));
     inbound.setNoDelay(true);
     this.#inbound = inbound;
     this.#outbound = outbound;
@@ -68,7 +65,7 @@ export class Relay {
     return this.way.from === this.#port ? this.way.to : this.way.from;
   }
 
-  /** Ends it at once, as a network that is gone. */
+  /** Closes both sides at once, like a network that fails. */
   close(): void {
     clearTimeout(this.#patience);
     this.#inbound.destroy();
@@ -91,13 +88,9 @@ export class Relay {
   /** Passes requests on, and reads them until one names its sender: etcd uses a connection for several. */
   #take(bytes: Buffer): void {
     this.#unread = this.#unread.length === 0 ? bytes : Buffer.concat([this.#unread, bytes]);
-    for (let piece = this.#next(), count = 1; piece !== null; piece = this.#next(), count++) {
-      if (count > MOST_AT_ONCE) this.close();
-      else this.#requests.send(piece);
-    }
+    for (let piece = this.#next(); piece !== null; piece = this.#next()) this.#requests.send(piece);
     clearTimeout(this.#patience);
     if (this.#unread.length === 0 || this.#inbound.destroyed) return;
-    this.#unread = Buffer.from(this.#unread);
     this.#patience = setTimeout(() => this.close(), HEAD_WITHIN_MS);
   }
 
@@ -132,10 +125,17 @@ export class Relay {
   }
 }
 
-function dial(place: Place, buffer: Buffer, take: (bytes: Buffer) => void): Socket {
+/** Connects to a node. The next read may overwrite what `take` gets, so it must copy what it keeps, or pause the socket. */
+function dial(place: Place, take: (bytes: Buffer) => void): Socket {
   // TLS goes on reading for a moment after a pause, so it cannot reuse one buffer.
   if (typeof place === 'object') return dialPeerTls(place.tlsPort).on('data', take);
-  const onread = intoOneBuffer(buffer, take);
+  // Raft's streams arrive here. Without `onread`, Node allocates a buffer for each of their messages.
+  const buffer = Buffer.allocUnsafe(READ_BYTES);
+  const callback = (length: number) => {
+    take(buffer.subarray(0, length));
+    return true;
+  };
+  const onread = { buffer, callback };
   if (typeof place === 'string') return dialPeerSocket(place, onread);
   return connect({ port: place, host: '127.0.0.1', noDelay: true, onread });
 }

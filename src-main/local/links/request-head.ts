@@ -1,4 +1,4 @@
-/** etcd's own heads have about ten lines and less than a kilobyte. A stranger's long ones would hold up the links of all nodes. */
+/** etcd's own heads have about ten lines and less than a kilobyte. */
 const MOST_BYTES = 4096;
 const MOST_LINES = 32;
 /** The only names under which our nodes reach each other. A page whose own name leads here sends that one. */
@@ -20,7 +20,7 @@ export interface RequestHead {
   readonly body: number | null;
 }
 
-/** Reads the head of a request; null while it is not whole. Throws when no etcd sends such a one. */
+/** Reads the head of a request; null while it is not whole. Throws for a head that etcd would not send. */
 export function readHead(bytes: Buffer): RequestHead | null {
   const end = bytes.subarray(0, MOST_BYTES).indexOf(END);
   if (end < 0) {
