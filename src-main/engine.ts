@@ -6,7 +6,6 @@ import { errorText } from './base/failure';
 import type { Risk } from './base/host';
 import { type Disposable, DisposableStore } from './base/lifecycle';
 import type { Log } from './base/log';
-import { limitHeapGrowth } from './base/memory/heap';
 import { type Ground, type GroundOptions, openGround } from './ground';
 import type { Area } from './rpc/area';
 
@@ -44,7 +43,6 @@ const namesOf = (clusters: readonly { readonly name: string }[]) => clusters.map
 export async function startEngine(options: EngineOptions): Promise<Engine> {
   const { log } = options;
   const parts = new DisposableStore();
-  parts.add(limitHeapGrowth());
   try {
     const ground = await openGround(options, parts);
     const areas: Area<unknown>[] = [];
