@@ -1,4 +1,3 @@
-import { IdMap } from '../base/memory/id-map';
 import { eachInSlices } from '../base/pace/slices';
 import type { TrackedLease } from './tracked-lease';
 
@@ -11,7 +10,7 @@ const LONGEST_MS = 30_000;
  * found is ignored twice as long each time. Times are milliseconds, monotonic.
  */
 export class EndedLeases {
-  readonly #ended = new IdMap<{ readonly until: number; readonly forMs: number }>();
+  readonly #ended = new Map<bigint, { readonly until: number; readonly forMs: number }>();
   /** How long a lease was ignored before it came back. */
   readonly #ignoredMs = new WeakMap<TrackedLease, number>();
 

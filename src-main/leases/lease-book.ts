@@ -5,7 +5,6 @@ import type { LeasesStatus, RanOutLease, UncountedKeys } from '@shared/contract/
 import { type Disposable, toDisposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { LiveValue, pause } from '../base/live';
-import { IdMap } from '../base/memory/id-map';
 import { Backoff } from '../base/pace/backoff';
 import { eachInSlices } from '../base/pace/slices';
 import { isOverLimit } from '../etcd/calls/value-pages';
@@ -51,7 +50,7 @@ export class LeaseBook implements Disposable {
   readonly phase = new LiveValue<LeasesStatus['phase']>({ kind: 'loading' });
   readonly #source: LeaseSource;
   readonly #clock: () => number;
-  readonly #leases = new IdMap<TrackedLease>();
+  readonly #leases = new Map<bigint, TrackedLease>();
   readonly #ended = new EndedLeases();
   readonly #asks: AskQueue<TrackedLease>;
   readonly #backoff: Backoff;
@@ -89,7 +88,7 @@ export class LeaseBook implements Disposable {
   }
 
   /** Unordered. */
-  get leases(): Omit<IdMap<TrackedLease>, 'set' | 'delete'> {
+  get leases(): ReadonlyMap<bigint, TrackedLease> {
     return this.#leases;
   }
 

@@ -1,7 +1,6 @@
 import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
-import { IdMap } from '../base/memory/id-map';
 import type { EtcdClient } from '../etcd/links/client';
 import type { Meant } from '../etcd/meant';
 import { range } from '../etcd/calls/kv';
@@ -9,14 +8,12 @@ import { grantLease, keepAliveOnce, type LeaseLife, leaseTimeToLive, revokeLease
 import { keysFor } from '../etcd/calls/value-pages';
 import { type LeaseListing, leaseLister } from './listing';
 
-type LeaseIds = Pick<ReadonlySet<bigint>, 'has' | 'size'>;
-
 /** A source of leases: a cluster, or a test's. Failures are `Failure`s. */
 export interface LeaseSource {
   /** TOO_OLD_FOR before etcd 3.3. */
   list(signal: AbortSignal): Promise<LeaseListing>;
   /** The leases of the keys that start with `prefix`. PERMISSION_DENIED, LEASE_SEARCH_TOO_WIDE. */
-  ofKeys(prefix: Uint8Array, signal: AbortSignal): Promise<LeaseIds>;
+  ofKeys(prefix: Uint8Array, signal: AbortSignal): Promise<ReadonlySet<bigint>>;
   /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED; OTHER_CLUSTER as for `revoke`. */
   timeToLive(
     id: bigint,
@@ -74,17 +71,17 @@ async function leasesOfKeys(
   prefix: Uint8Array,
   signal: AbortSignal,
   keysOnly = true,
-): Promise<LeaseIds> {
+): Promise<ReadonlySet<bigint>> {
   const all = { key: prefix, rangeEnd: prefixEnd(prefix) };
   const counted = await range(client, { ...all, countOnly: true }, { signal });
   const count = Number(counted.count);
   if (count > SEARCHED_KEYS) throw new Failure('LEASE_SEARCH_TOO_WIDE', { count, limit: SEARCHED_KEYS });
   const asked = { ...all, keysOnly, revision: counted.header?.revision ?? 0n };
-  const leases = new IdMap<true>();
+  const leases = new Set<bigint>();
   for (let read = 0, brought = 0, key = prefix, limit = keysOnly ? PAGE : 1; read < count;) {
     if (brought > SEARCHED_BYTES) throw new Failure('LEASE_SEARCH_TOO_WIDE', { count, limit: read });
     const { kvs } = await range(client, { ...asked, key, limit: BigInt(limit) }, { signal });
-    for (const { lease } of kvs) if (lease !== 0n) leases.set(lease, true);
+    for (const { lease } of kvs) if (lease !== 0n) leases.add(lease);
     const bytes = kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
     [read, brought] = [read + limit, brought + bytes];
     key = Buffer.concat([kvs.at(-1)?.key ?? key, Uint8Array.of(0)]);

@@ -1,11 +1,10 @@
-import { asBuffer } from '../../base/memory/buffer';
-import { mapKey } from '../../base/memory/map-key';
+import { createHash } from 'node:crypto';
 import type { KeyValue } from '../gen/mvcc_pb';
 
 /** Far more keys than all windows have open. */
 const MOST_KEYS = 256;
 
-const digestOf = (bytes: Uint8Array) => mapKey(asBuffer(bytes), 0);
+const digestOf = (bytes: Uint8Array) => createHash('sha256').update(bytes).digest('base64');
 
 /** Remembers the values of recently opened keys. It keeps only hashes, so large values cost no more memory. */
 export class ReadValues {

@@ -10,7 +10,7 @@ const PREFIXES = [
   // journalctl and syslog
   /(?<!\S)(\S+) [\w.@-]+(?:\[\d+\])?: $/,
 ];
-/** Characters of a prefix, and of a source, at most. V8 gives very long texts of one length the same hash. */
+/** The limit for a line's prefix and for the name of its source. Characters. */
 const LONGEST_PREFIX = 400;
 
 /**

@@ -2,7 +2,6 @@ import { LONGEST_NAME } from '@shared/contract/moments';
 import { MOST_LANES } from '@shared/contract/timeline';
 import { LATEST, microsOf } from '@shared/micros';
 import { Failure } from '../../base/failure';
-import { mapKey } from '../../base/memory/map-key';
 import { fieldOf, type LogRecord } from '../../logs/record';
 import { memberIdIn, STARTING } from '../../raft/log-reader';
 import { raftEvent } from '../../raft/raft-event';
@@ -34,7 +33,6 @@ export interface ForeignLine {
 /** Collects lines of logs from elsewhere, and finds out which node wrote each. */
 export class ForeignLogs {
   readonly lines: ForeignLine[] = [];
-  /** As `mapKey` writes them. */
   readonly clusterIds = new Set<string>();
   /** Lines that are not etcd's JSON. */
   unread = 0;
@@ -67,8 +65,7 @@ export class ForeignLogs {
       this.#published.set(memberId, name ?? this.#published.get(memberId) ?? null);
     }
     const clusterId = memberIdIn(record, 'cluster-id');
-    if (clusterId !== null && clusterId !== '0')
-      this.clusterIds.add(mapKey(Buffer.from(clusterId), Infinity));
+    if (clusterId !== null && clusterId !== '0') this.clusterIds.add(clusterId);
     this.lines.push({ at, file, record, stream, memberId });
     this.#fields += record.fields.length;
     if (this.lines.length > MOST_LINES || this.#fields > MOST_FIELDS)

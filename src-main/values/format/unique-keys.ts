@@ -25,10 +25,8 @@ export function checkUniqueNames(json: string): void {
     else if (token === '}') open.pop();
     else if (colon) {
       const name = quoted.includes('\\') ? String(JSON.parse(quoted)) : quoted.slice(1, -1);
-      // Numeric names can be crafted to collide; see `mapKey`.
-      const marked = `k${name}`;
-      if (open.at(-1)?.has(marked)) throw new RepeatedName(index, name);
-      open.at(-1)?.add(marked);
+      if (open.at(-1)?.has(name)) throw new RepeatedName(index, name);
+      open.at(-1)?.add(name);
     }
   }
 }

@@ -1,6 +1,5 @@
-import { BUSIEST_KEYS, type EventFilter, ROW_BYTES, type WatchSummary } from '@shared/contract/watch';
+import { BUSIEST_KEYS, type EventFilter, type WatchSummary } from '@shared/contract/watch';
 import { pause } from '../../base/live';
-import { mapKey } from '../../base/memory/map-key';
 import { Breather, eachInSlices } from '../../base/pace/slices';
 import { place } from '../log/event-chunk';
 import type { Entry, EventLog } from '../log/event-log';
@@ -44,7 +43,7 @@ async function countKeys(entries: Iterable<Entry>, matches: Matcher | null, sign
   for (const entry of entries) {
     if (breather.isDue) await breather.breathe(signal);
     if (entry.marker || matches?.(entry) === false) continue;
-    const name = mapKey(entry.chunk.key(entry.index), ROW_BYTES);
+    const name = entry.chunk.key(entry.index).toString('latin1');
     const tally = tallies.get(name) ?? { entry, changes: 0, deletions: 0 };
     if (tally.changes++ === 0) tallies.set(name, tally);
     if (entry.chunk.what(entry.index) === place.deleted) tally.deletions++;
