@@ -6,7 +6,7 @@ import { UNSEEN_RATE } from './schedule';
 /** Maximum calls at a time, and how many of them may be for items out of sight. */
 const MAX_CALLS = 8;
 const MAX_BACKGROUND = 4;
-/** So many items out of sight are asked for at full speed, and further ones at `UNSEEN_RATE`: a server can name new ones without end. */
+/** This many items out of sight are asked for at full speed, and further ones at `UNSEEN_RATE`, so as not to strain the server. */
 const BURST = 50_000;
 
 export interface AskQueueOptions<T> {

@@ -27,8 +27,7 @@ export class History {
   add(when: When, key: ChangedKey): void {
     if (isUnchanged(key)) return;
     let [change] = this.#changes;
-    // No real revision is so large here, but a server could send one without an end.
-    if (change?.when.revision !== when.revision || change.size > 32 * MOST_TEXT) {
+    if (change?.when.revision !== when.revision) {
       change = { when, keys: new Map(), size: 0 };
       this.#changes.unshift(change);
     }

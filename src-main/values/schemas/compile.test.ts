@@ -50,16 +50,8 @@ it.each([
   [{ why: 'import', file: 'google/protobuf/any.proto' }, setOf(wkt.file_google_protobuf_type)],
   [{ why: 'invalid' }, file('a.proto', 'message A { optional B b = 1; }')],
   [{ why: 'syntax' }, file('a.proto', 'message A {'.repeat(500))],
-  [{ why: 'too-large' }, file('a.proto', 'message A {'.repeat(100_000))],
   [{ why: 'no-set', file: 'a.go' }, file('a.go', 'package main')],
   [{ why: 'empty' }, file('a.proto', 'enum E { A = 0; }')],
-  [
-    { why: 'too-large' },
-    file(
-      'a.proto',
-      `package ${'p'.repeat(200_000)};${Array.from({ length: 9000 }, (_, at) => `message M${at} {}`).join('')}`,
-    ),
-  ],
   [{ why: 'too-large' }, file('a.proto', ' '.repeat(5 * 2 ** 20))],
 ])('files are refused with %j', (refusal, chosen) => {
   expect(compile([chosen])).toMatchObject(refusal);

@@ -52,7 +52,6 @@ function compiled(files: readonly SchemaFile[]): CompiledSchema {
   const sources = files.filter(({ name }) => name.endsWith('.proto'));
   const sets = files.filter((file) => !sources.includes(file));
   const set = create(FileDescriptorSetSchema, { file: [fromSources(sources), ...fromSets(sets)] });
-  // This comes before the registry, which takes minutes for thousands of very long names: see `hasHugeNames`.
   if (set.file.some((file) => longestIn(file.messageType, file.package.length) > MAX_SCHEMA.name))
     throw refused('too-large');
   const messages = [...createFileRegistry(set)].filter((each) => each.kind === 'message');

@@ -1,7 +1,7 @@
 import { basename } from 'node:path/posix';
 import { create } from '@bufbuild/protobuf';
 import * as wkt from '@bufbuild/protobuf/wkt';
-import { MAX_SCHEMA, type SchemaFile } from '@shared/contract/schemas';
+import type { SchemaFile } from '@shared/contract/schemas';
 import protobuf from 'protobufjs';
 import { errorText } from '../../base/failure';
 import { refused } from './refusal';
@@ -79,37 +79,14 @@ function messageOf(scope: protobuf.NamespaceBase): wkt.DescriptorProto {
   return message;
 }
 
-/**
- * Whether a source has full names far beyond the limit, by the longest word before each open brace. The parser keeps all full names in
- * a map, and V8 hashes a very long string by its length alone, so thousands of them take minutes.
- */
-function hasHugeNames(source: string): boolean {
-  const tokens = protobuf.tokenize(source, false);
-  const outer: number[] = [];
-  let [scope, longest, last] = [0, 0, ''];
-  for (let token = tokens.next(); token !== null; last = token, token = tokens.next()) {
-    // A string is three tokens, and may hold anything.
-    if (token === '"' || token === "'") for (let left = 2; left > 0; left--) tokens.next();
-    if (last === 'package' && outer.length === 0) scope += token.length;
-    if (token === '{') {
-      outer.push(scope);
-      scope += longest;
-    } else if (token === '}') scope = outer.pop() ?? scope;
-    if (scope > 4 * MAX_SCHEMA.name) return true;
-    longest = /^[{};]$/.test(token) ? 0 : Math.max(longest, token.length);
-  }
-  return false;
-}
-
 /** Adds a file to `root`, and returns its imports. */
 function parseInto(root: protobuf.Root, { name, content }: SchemaFile): string[] {
   const source = new TextDecoder().decode(content);
   try {
-    if (!hasHugeNames(source)) return protobuf.parse(source, root, { keepCase: true }).imports ?? [];
+    return protobuf.parse(source, root, { keepCase: true }).imports ?? [];
   } catch (error) {
     throw refused('syntax', name, errorText(error));
   }
-  throw refused('too-large');
 }
 
 /** Compiles .proto files. An import may be missing while no type of it is used, as with gogo.proto. SCHEMA_REFUSED. */
