@@ -1,4 +1,4 @@
-import { e2eHost, launch } from '../support/app/app';
+import { type App, e2eHost, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { createByOneClick, healthy } from './cluster';
@@ -8,26 +8,29 @@ import { armed, nextClick, statusBarSays } from './window';
 
 const ROUNDS = 5;
 
+/** Milliseconds. */
+type Round = Readonly<Record<'spawn' | 'seen' | 'close' | 'bareClose', number>>;
+
 /**
  * Measures from the click on "create" to the last of three processes, and from the last node's /health turning
  * true (polled every 5 ms, independently of the app) to the window showing all three up and a leader. The second
  * can be negative: the app polls the status, which knows the leader a moment before /health does.
+ * Also measures closing the app, which stops the nodes; the floor is closing it when they are stopped already.
  */
 export async function bootstrap(): Promise<void> {
-  const spawned: number[] = [];
-  const seen: number[] = [];
-  for (let round = 0; round < ROUNDS; round++) {
-    const figures = await once();
-    spawned.push(figures.spawn);
-    seen.push(figures.seen);
-  }
+  const rounds: Round[] = [];
+  for (let round = 0; round < ROUNDS; round++) rounds.push(await once());
+  const all = (figure: keyof Round) => rounds.map((round) => round[figure]);
+  const [spawned, seen] = [all('spawn'), all('seen')];
   print({ name: `bootstrap.spawn.${e2eHost}`, value: median(spawned), unit: 'ms' });
   print({ name: `bootstrap.spawn.worst.${e2eHost}`, value: Math.max(...spawned), unit: 'ms' });
   print({ name: `bootstrap.seen.${e2eHost}`, value: median(seen), unit: 'ms', floor: 0 });
   print({ name: `bootstrap.seen.worst.${e2eHost}`, value: Math.max(...seen), unit: 'ms', floor: 0 });
+  const floor = median(all('bareClose'));
+  print({ name: `bootstrap.close.${e2eHost}`, value: median(all('close')), unit: 'ms', floor });
 }
 
-async function once(): Promise<{ spawn: number; seen: number }> {
+async function once(): Promise<Round> {
   const home = await TestHome.make();
   const app = await launch(home);
   const processes = new EtcdProcesses(home.data);
@@ -40,12 +43,19 @@ async function once(): Promise<{ spawn: number; seen: number }> {
     await until(() => (processes.seen.size === 3 ? true : null), 10_000);
     const last = Math.max(...processes.seen.values());
     const turned = await Promise.all(nodesIn(home).map(({ clientPort }) => healthyAt(clientPort)));
-    return { spawn: last - (await click), seen: (await shown) - Math.max(...turned) };
+    const started = { spawn: last - (await click), seen: (await shown) - Math.max(...turned) };
+    return { ...started, close: await timeToClose(app), bareClose: await timeToClose(await launch(home)) };
   } finally {
     processes.dispose();
     await app.close();
     await home.dispose();
   }
+}
+
+async function timeToClose(app: App): Promise<number> {
+  const began = performance.now();
+  await app.close();
+  return performance.now() - began;
 }
 
 async function healthyAt(port: number): Promise<number> {

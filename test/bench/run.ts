@@ -17,6 +17,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   value: async () => (await import('./value')).value(),
   'watch.local': async () => (await import('./watch/local')).watchLocal(),
   'watch.remote': async () => (await import('./watch/remote')).watchRemote(),
+  'watch.revision': async () => (await import('./watch/revision')).watchRevision(),
   soak: async () => (await import('./watch/soak')).soak(),
 };
 
@@ -31,9 +32,11 @@ const SERVED_ONLY: ReadonlySet<string> = new Set([
   'soak',
 ]);
 
-/** Runs the named benches, or all when none is named, one after the other; `watch` names both of its parts. Returns the exit code. */
+/** Runs the named benches, or all when none is named, one after the other; `watch` names all of its parts. Returns the exit code. */
 async function run(asked: readonly string[]): Promise<number> {
-  const names = asked.flatMap((name) => (name === 'watch' ? ['watch.local', 'watch.remote'] : [name]));
+  const names = asked.flatMap((name) =>
+    name === 'watch' ? ['watch.local', 'watch.remote', 'watch.revision'] : [name],
+  );
   const unknown = names.filter((name) => !(name in benches));
   if (unknown.length > 0) {
     process.stderr.write(`No bench ${unknown.join(', ')}; there are: ${Object.keys(benches).join(', ')}\n`);
