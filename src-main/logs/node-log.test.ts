@@ -11,8 +11,9 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../base/lifecycle';
+import { Breather } from '../base/pace/slices';
 import type { NodeLogOptions } from './node-log';
 import { NodeLog } from './node-log';
 
@@ -50,14 +51,19 @@ function untilMessages(log: NodeLog, expected: readonly string[]) {
 
 describe('a node log', () => {
   it('lets other work have its turn in a file of very short lines', async () => {
-    writeFileSync(file, '\n'.repeat(1_000_000));
-    const log = follow({ capacity: 1000 });
+    const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+    onTestFinished(() => isDue.mockRestore());
+    writeFileSync(file, '\n'.repeat(1000));
+    const log = follow();
     let [inThisTurn, most] = [0, 0];
-    store.add(log.onRecord(() => (most = Math.max(most, ++inThisTurn))));
-    const turns = setInterval(() => (inThisTurn = 0));
+    store.add(
+      log.onRecord(() => {
+        most = Math.max(most, ++inThisTurn);
+        setImmediate(() => (inThisTurn = 0));
+      }),
+    );
     await log.flush();
-    clearInterval(turns);
-    expect([log.next, most < 500_000]).toEqual([1_000_000, true]);
+    expect([log.next, most]).toEqual([1000, 100]);
   });
 
   it('has what was written before it and tells of each line after', async () => {
@@ -196,15 +202,14 @@ describe('a node log', () => {
     expect(log.entry(1)?.row.message).toBe('next');
   });
 
-  it('tells of many lines at once', async () => {
+  it('tells of a hundred lines at once', async () => {
     writeFileSync(file, Array.from({ length: 500 }, (_, i) => json(`m${i}`)).join(''));
     const log = follow();
     const changed = vi.fn();
     store.add(log.onChange(changed));
     await log.flush();
     expect(log.next).toBe(500);
-    // Once for each slice of the work, of which a busy machine needs more.
-    expect(changed.mock.calls.length).toBeLessThan(50);
+    expect(changed).toHaveBeenCalledTimes(5);
   });
 
   it('gives the lines of a panic its level, and the time of the line before as their order', async () => {

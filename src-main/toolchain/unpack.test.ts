@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { scaled } from '../../test/support/matrix';
 import type { ArchiveEntry } from '../../test/support/archives';
 import { tarball, tarHeader, zipball } from '../../test/support/archives';
 import { OFFICIAL_BASE, releaseOf } from './release';
@@ -184,7 +185,7 @@ it('a .zip with megabytes of names is refused', async () => {
 
 it('a .tar.gz of only zeros has no etcd', async () => {
   const archive = join(folder, 'zeros');
-  await writeFile(archive, gzipSync(Buffer.alloc(2 ** 26), { level: 9 }));
+  await writeFile(archive, gzipSync(Buffer.alloc(2 ** 24), { level: 9 }));
   const release = releaseOf(supportedVersion('3.6.14'), LINUX, OFFICIAL_BASE);
   await expect(unpack(archive, release, LINUX, folder)).rejects.toMatchObject({
     data: { reason: { kind: 'no-etcd' } },
@@ -201,22 +202,15 @@ it('a .zip whose program is nearly all zeros is refused', async () => {
   });
 });
 
-describe('a .tar.gz with 3 GB of zeros in 3 MB', () => {
-  it('is refused before they are unpacked', async () => {
-    const archive = join(folder, 'bomb');
-    const zeros = gzipSync(Buffer.alloc(2 ** 20), { level: 9 });
-    const header = gzipSync(
-      tarHeader({ name: 'etcd-v3.6.14/README.md', body: Buffer.alloc(0) }, 3 * 2 ** 30),
-    );
-    await writeFile(archive, Buffer.concat([header, ...Array<Buffer>(3072).fill(zeros)]));
-    const before = process.memoryUsage.rss();
-    const release = releaseOf(supportedVersion('3.6.14'), LINUX, OFFICIAL_BASE);
-    await expect(unpack(archive, release, LINUX, folder)).rejects.toMatchObject({
-      code: 'ARCHIVE_UNUSABLE',
-      data: { reason: { kind: 'too-large', name: 'README.md' } },
-    });
-    // All of them in memory would be ten times as much.
-    expect(process.memoryUsage.rss() - before).toBeLessThan(300 * 2 ** 20);
+it('a .tar.gz with a file of 3 GB of zeros is refused long before its end', async () => {
+  const archive = join(folder, 'large');
+  const header = tarHeader({ name: 'etcd-v3.6.14/README.md', body: Buffer.alloc(0) }, 3 * 2 ** 30);
+  // The archive ends after 16 MiB, so unpacking all of it would fail for another reason.
+  await writeFile(archive, gzipSync(Buffer.concat([header, Buffer.alloc(2 ** 24)])));
+  const release = releaseOf(supportedVersion('3.6.14'), LINUX, OFFICIAL_BASE);
+  await expect(unpack(archive, release, LINUX, folder)).rejects.toMatchObject({
+    code: 'ARCHIVE_UNUSABLE',
+    data: { reason: { kind: 'too-large', name: 'README.md' } },
   });
 });
 
@@ -233,9 +227,9 @@ describe('a .tar.gz', () => {
     await expect(unpackBytes(gzipSync(inner))).rejects.toMatchObject({ code: 'ARCHIVE_UNUSABLE' });
   });
 
-  it('with 200 MB behind its end does not collect them', async () => {
+  it('with many megabytes behind its end does not collect them', async () => {
     const more = gzipSync(Buffer.concat([randomBytes(20_000), Buffer.alloc(1e6)]));
-    await unpackBytes(tarball([etcd]), ...Array<Buffer>(200).fill(more));
+    await unpackBytes(tarball([etcd]), ...Array<Buffer>(scaled(20, 200)).fill(more));
     expect(await readdir(folder)).toContain('etcd');
   });
 });

@@ -81,15 +81,18 @@ describe.each(transports)('leases over %s', (_name, serve) => {
 
   it('are granted in one window, and count down in another with the engine’s time on them', async () => {
     const rows = await openList(two, 'list-of-two');
+    const askedAt = performance.now();
     expect(await one.leases.grant({ connection, ttl: 60, id: 'beef' })).toEqual({ id: 'beef', ttl: 60 });
     const first = await until('it is listed', async () => (await rows()).find(({ id }) => id === 'beef'));
+    // The engine knows the lease's end to within a second and the round trip of its call.
+    const uncertainMs = 1000 + performance.now() - askedAt;
     const later = await until('it has counted down', async () => {
       const row = (await rows()).find(({ id }) => id === 'beef');
       return (row?.life?.remainingMs ?? Infinity) < 59_000 && row;
     });
     const passed = later.at - first.at;
     const counted = (first.life?.remainingMs ?? 0) - (later.life?.remainingMs ?? 0);
-    expect(Math.abs(passed - counted)).toBeLessThan(1000);
+    expect(Math.abs(passed - counted)).toBeLessThan(uncertainMs);
     expect(await two.leases.find({ list: 'list-of-two', id: 'beef' })).toEqual({ row: 0 });
     expect(await two.leases.find({ list: 'list-of-two', id: 'dead' })).toBeNull();
     expect(await two.leases.find({ list: 'no such list', id: 'beef' })).toBeNull();

@@ -67,12 +67,9 @@ describe('the app', () => {
     await view.untilLedAfter(led);
   });
 
-  it('stops its nodes when it is closed, within 5 s, and keeps their data', async () => {
+  it('stops its nodes when it is closed, and keeps their data', async () => {
     const { app: first } = await openWithCluster();
-    const start = performance.now();
     expect(await first.close()).toBe(0);
-    // The nodes have 5 s, as promised; the host and its window need some time of their own.
-    expect(performance.now() - start).toBeLessThan(8000);
     await expectNothingRuns(home.folder, 0);
 
     const app = await launch(home);

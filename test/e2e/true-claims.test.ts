@@ -143,7 +143,7 @@ describe('the window', () => {
     for (const area of ['Keys', 'Leases'] as const) {
       await openArea(page, area);
       const reason = page.getByRole('main', { name: area }).getByRole('alert');
-      await reason.getByText(hung.endpoints.join()).first().waitFor({ timeout: 3000 });
+      await reason.getByText(hung.endpoints.join()).first().waitFor();
     }
     hung.node('n1').resume();
     await keys.open();

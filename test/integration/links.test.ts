@@ -128,18 +128,20 @@ describe.each(scenarioEtcds())('the links between nodes of etcd $version', ({ fo
     await put(cluster, 'n1');
   });
 
-  it('a slow link makes a write wait for as long', async () => {
+  it('a slow link makes a write wait for as long, until it is healed', async () => {
     const { cluster, disturb } = await linked(2);
-    const took = async () => {
-      const before = performance.now();
-      await put(cluster, 'n1');
-      return performance.now() - before;
+    const delay = (delayMs: number) => {
+      const trouble = { kind: 'slow', delayMs, jitterMs: 0, bytesPerSecond: null } as const;
+      return disturb({ kind: 'link', from: 'n1', to: 'n2', bothWays: true, trouble });
     };
-    const slow = { kind: 'slow', delayMs: 200, jitterMs: 0, bytesPerSecond: null } as const;
-    await disturb({ kind: 'link', from: 'n1', to: 'n2', bothWays: true, trouble: slow });
-    expect(await took()).toBeGreaterThanOrEqual(400);
+    await delay(200);
+    const before = performance.now();
+    await put(cluster, 'n1');
+    expect(performance.now() - before).toBeGreaterThanOrEqual(400);
+    // No write could succeed if this delay stayed.
+    await delay(60_000);
     await disturb();
-    expect(Math.min(await took(), await took(), await took())).toBeLessThan(400);
+    await until('a write succeeds', () => put(cluster, 'n1').then(() => true));
   });
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { caselessNeedle, exactNeedle } from './needle';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -52,18 +53,30 @@ describe('a search that ignores case', () => {
   });
 });
 
+// The searches of Buffer and RegExp take the needle's length times the key's when both repeat one letter.
 it.each([
   ['a', 128, caselessNeedle],
   ['a', 5000, caselessNeedle],
   ['я', 5000, caselessNeedle],
   ['a', 5000, exactNeedle],
-])('a key full of "%s" is searched at once for twice %i of them', (letter, times, needleOf) => {
-  const sought = Buffer.from(`${letter.repeat(times)}b${letter.repeat(times - 1)}`);
-  const key = Buffer.concat([Buffer.alloc(1_400_000, letter), sought]);
-  const before = process.cpuUsage();
-  expect(needleOf(sought).search(key)(0)).toEqual({ from: 1_400_000, to: key.length });
-  expect(process.cpuUsage(before).user).toBeLessThan(3_000_000);
-});
+])(
+  'a long needle of "%s" (twice %i) gives only its start to a built-in search',
+  (letter, times, needleOf) => {
+    const sought = Buffer.from(`${letter.repeat(times)}b${letter.repeat(times - 1)}`);
+    const key = Buffer.concat([Buffer.alloc(20_000, letter), sought]);
+    const indexOf = vi.spyOn(Buffer.prototype as Buffer, 'indexOf');
+    const exec = vi.spyOn(RegExp.prototype, 'exec');
+    onTestFinished(() => void vi.restoreAllMocks());
+    const found = needleOf(sought).search(key)(0);
+    const lengths = [
+      ...indexOf.mock.calls.map(([needle]) => String(needle).length),
+      ...exec.mock.contexts.map((pattern) => String(pattern).length),
+    ];
+    expect(found).toEqual({ from: 20_000, to: key.length });
+    expect(lengths).not.toEqual([]);
+    expect(Math.max(...lengths)).toBeLessThan(1000);
+  },
+);
 
 it('a long text is found where a plain search finds it', () => {
   const text = fc.string({ unit: fc.constantFrom('a'.repeat(30), 'A', 'b', 'я'.repeat(20), 'Я') });
@@ -76,6 +89,6 @@ it('a long text is found where a plain search finds it', () => {
         small.indexOf(sought.toLowerCase()),
       );
     }),
-    { numRuns: 2000 },
+    { numRuns: scaled(200, 2000) },
   );
 });

@@ -2,10 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdtempSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { collect } from '../../../test/support/garbage';
-import { longestTurn } from '../../../test/support/blocks';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { freeBytes } from '../../base/files/free-space';
+import { Breather } from '../../base/pace/slices';
 import { boltEntries, checksumOf } from '../data/bolt';
 import {
   circle,
@@ -25,43 +24,31 @@ let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'quorate-test-snapshot-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const ENTRIES = 65_535;
-/** Of a leaf with as many entries, which share one key at its end. */
-const PAGES = 257;
-const LEAVES = 30;
-
-/** A branch, and its leaves in the pages that follow it. */
-function tree(): Buffer {
-  const branch = Buffer.alloc(PAGE);
-  branch.writeUInt16LE(0x01, 8);
-  branch.writeUInt16LE(LEAVES, 10);
-  for (let at = 0; at < LEAVES; at++) branch.writeBigUInt64LE(BigInt(4 + at * PAGES), 24 + at * 16);
-  const leaf = Buffer.alloc(PAGES * PAGE);
-  leaf.writeUInt16LE(0x02, 8);
-  leaf.writeUInt16LE(ENTRIES, 10);
-  leaf.writeUInt32LE(PAGES - 1, 12);
-  const key = 16 + ENTRIES * 16;
-  leaf.writeBigUInt64BE(5n, key);
-  for (let at = 16; at < key; at += 16) {
-    leaf.writeUInt32LE(key - at, at + 4);
-    leaf.writeUInt32LE(8, at + 8);
-  }
-  return Buffer.concat([branch, ...Array<Buffer>(LEAVES).fill(leaf)]);
+/** Writes a snapshot of 50 revisions without a key, and makes each slice of work end at once. */
+function snapshotInSlices(): string {
+  const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+  onTestFinished(() => isDue.mockRestore());
+  const revisions = Array.from({ length: 50 }, (_, at) => String.fromCharCode(at + 1).padStart(8, '\0'));
+  const file = join(folder, 'snapshot.db');
+  writeFileSync(
+    file,
+    withBucket(
+      'key',
+      revisions.map((revision) => [revision, Buffer.alloc(0)]),
+    ),
+  );
+  return file;
 }
 
-it('millions of revisions without a key do not hold the event loop', async () => {
-  const file = join(folder, 'snapshot.db');
-  writeFileSync(file, withLarge(tree));
-  const turn = await longestTurn(async () => {
-    expect(await contentsOf(file)).toMatchObject({ revision: 5n, keys: 0 });
-  });
-  expect(turn).toBeLessThan(0.2);
+it('reading lets the event loop turn, even between revisions without a key', async () => {
+  const breathe = vi.spyOn(Breather.prototype, 'breathe');
+  onTestFinished(() => breathe.mockRestore());
+  expect(await contentsOf(snapshotInSlices())).toMatchObject({ revision: 50n, keys: 0 });
+  expect(breathe).toHaveBeenCalledTimes(50);
 });
 
 it('reading ends when nobody waits for it any more', async () => {
-  const file = join(folder, 'snapshot.db');
-  writeFileSync(file, withLarge(tree));
-  await expect(contentsOf(file, AbortSignal.abort('closed'))).rejects.toBe('closed');
+  await expect(contentsOf(snapshotInSlices(), AbortSignal.abort('closed'))).rejects.toBe('closed');
 });
 
 it('a chain of huge pages in a sparse file is refused, instead of read at once', async () => {
@@ -94,16 +81,12 @@ function longKeys(): Buffer {
 it('long keys are counted, but not kept', async () => {
   const file = join(folder, 'snapshot.db');
   writeFileSync(file, withLarge(longKeys));
-  const used: number[] = [];
-  const look = () => {
-    collect();
-    used.push(process.memoryUsage().heapUsed);
-  };
-  look();
-  const looking = setInterval(look, 1);
-  const { keys } = await contentsOf(file).finally(() => clearInterval(looking));
-  expect(keys).toBe(249);
-  expect(Math.max(...used) - Math.min(...used)).toBeLessThan(10 * 2 ** 20);
+  const add = vi.spyOn(Set.prototype, 'add');
+  onTestFinished(() => add.mockRestore());
+  expect(await contentsOf(file)).toMatchObject({ keys: 249 });
+  const kept = add.mock.calls.flat().filter((each) => typeof each === 'string');
+  expect(kept.length).toBeGreaterThanOrEqual(250);
+  expect(Math.max(...kept.map(({ length }) => length))).toBeLessThan(1000);
 });
 
 it('stops counting keys above a bound, and still reads the last revision', async () => {

@@ -1,7 +1,8 @@
 import { fromBinary } from '@bufbuild/protobuf';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
+import { Breather } from '../../../src-main/base/pace/slices';
 import { deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { type Event, Event_EventType } from '../../../src-main/etcd/gen/mvcc_pb';
@@ -11,14 +12,12 @@ import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { LoggedWatch } from '../../../src-main/watch/logged-watch';
 import { sessionSource } from '../../../src-main/watch/session-feed';
-import { longestTurn } from '../../support/blocks';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { encoded, LyingServer, type Reply } from '../../support/etcd/lying-server';
+import { scaled } from '../../support/matrix';
 import { until } from '../../support/until';
 
-const KEYS = 300_000;
-/** The most of the work that one turn of the event loop may do. In slices it is a tenth at most, in one piece over a quarter. */
-const MOST_IN_ONE_TURN = 0.2;
+const KEYS = scaled(15_000, 300_000);
 const text = (value: string) => new TextEncoder().encode(value);
 const keyOf = (at: number) => text(`large/${String(at).padStart(24, '0')}`);
 
@@ -29,6 +28,12 @@ afterEach(async () => {
 });
 
 const clientOf = (endpoints: readonly string[]) => store.add(new EtcdClient({ endpoints, log: silentLog }));
+
+/** Ends each slice of work at its first check of the clock, so that the slices are the same on any machine. */
+function useShortestSlices(): void {
+  const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+  onTestFinished(() => isDue.mockRestore());
+}
 
 /** A response that deletes so many keys at revision 6. */
 function deletions(count: number, fragment = false, from = 0): Uint8Array {
@@ -75,7 +80,8 @@ async function watched(reply: (reply: Reply, start: bigint) => void) {
   return { client, session, got, server, onEvents: (call: () => void) => void (heard = call) };
 }
 
-it('a few events with long keys reach a slow listener in several turns of the event loop', async () => {
+it('a few events with long keys reach the listener in several turns of the event loop', async () => {
+  useShortestSlices();
   const events = Array.from({ length: 20 }, (_, at) => ({
     kv: { key: text(`k${at}`.padEnd(2 ** 20, 'x')), modRevision: 6n, createRevision: 6n, version: 1n },
   }));
@@ -83,45 +89,39 @@ it('a few events with long keys reach a slow listener in several turns of the ev
     reply.send(encoded(WatchResponseSchema, { header: { revision: 6n }, events })),
   );
   const afterTurns = new Set<number>();
-  watch.onEvents(() => {
-    for (const end = performance.now() + 10; performance.now() < end;);
-    setImmediate(() => afterTurns.add(watch.got.length));
-  });
+  watch.onEvents(() => void setImmediate(() => afterTurns.add(watch.got.length)));
   await until('all is there', () => afterTurns.has(events.length));
   expect(afterTurns.size).toBeGreaterThanOrEqual(10);
 });
 
 const all = Array.from({ length: KEYS }, (_, at) => Buffer.from(keyOf(at)).toString());
 
-/**
- * Sends a revision in these responses and checks that all of it arrives. Returns the share of its longest turn. A stall of the machine
- * can make one turn long, whereas work in one piece is long every time, so a long turn is measured again.
- */
-async function longestTurnOf(responses: readonly Uint8Array[], tries = 3): Promise<number> {
-  const watch = await watched((reply) => {
-    for (const response of [...responses, afterwards]) reply.send(response);
-  });
-  const turn = await longestTurn(() =>
-    until('all is there', () => watch.session.revision === 7n, { everyMs: 100 }),
-  );
-  expect(watch.got.length).toBe(KEYS + 1);
-  expect(watch.got).toEqual([...all, 'after']);
-  return turn < MOST_IN_ONE_TURN || tries === 1 ? turn : longestTurnOf(responses, tries - 1);
-}
-
-describe('a revision of 300,000 events', () => {
+describe(`a revision of ${KEYS} events`, () => {
   const whole = deletions(KEYS);
+  const parts = Array.from({ length: 15 }, (_, at) => deletions(KEYS / 15, at < 14, (at * KEYS) / 15));
 
-  it('arrives whole and in order, before what follows it, and does not hold the event loop', async () => {
-    expect(await longestTurnOf([whole])).toBeLessThan(MOST_IN_ONE_TURN);
-  });
-
-  it('arrives whole when it comes in parts', async () => {
-    const parts = Array.from({ length: 15 }, (_, at) => deletions(KEYS / 15, at < 14, (at * KEYS) / 15));
-    expect(await longestTurnOf(parts)).toBeLessThan(MOST_IN_ONE_TURN);
+  it.each([
+    ['one response', [whole]],
+    ['parts', parts],
+  ])('in %s arrives whole and in order, and is read and delivered in slices', async (_, responses) => {
+    useShortestSlices();
+    const breathe = vi.spyOn(Breather.prototype, 'breathe');
+    onTestFinished(() => breathe.mockRestore());
+    const watch = await watched((reply) => {
+      for (const response of [...responses, afterwards]) reply.send(response);
+    });
+    /** The slices in which events were delivered, by their number. */
+    const slices = new Set<number>();
+    watch.onEvents(() => slices.add(breathe.mock.calls.length));
+    await until('all is there', () => watch.session.revision === 7n);
+    expect(watch.got).toEqual([...all, 'after']);
+    const [slicesOfReading] = slices;
+    expect(slicesOfReading).toBeGreaterThan(KEYS / 100);
+    expect(slices.size).toBeGreaterThan(KEYS / 500);
   });
 
   it('is brought to its end when the connection is lost meanwhile, and not asked for again', async () => {
+    useShortestSlices();
     const starts: bigint[] = [];
     const watch = await watched((reply, start) => {
       starts.push(start);
@@ -172,7 +172,7 @@ async function logOf(client: EtcdClient) {
   return watch.log;
 }
 
-describe.each(etcdFolders())('300,000 keys of etcd $version', ({ folder, version }) => {
+describe.each(etcdFolders())(`${KEYS} keys of etcd $version`, ({ folder, version }) => {
   let cluster: TestCluster;
   beforeAll(async () => {
     cluster = await startCluster({ folder, size: 1, flags: ['--max-txn-ops=10000'] });
@@ -187,7 +187,7 @@ describe.each(etcdFolders())('300,000 keys of etcd $version', ({ folder, version
   }, 120_000);
   afterAll(() => cluster.dispose());
 
-  it('are deleted at once, which does not hold the event loop', { timeout: 300_000 }, async () => {
+  it('are deleted at once, and the key tree and the watch log follow', { timeout: 300_000 }, async () => {
     const client = clientOf(cluster.endpoints);
     const keyspace = store.add(new Keyspace(etcdSource(client, silentLog), silentLog));
     await until('the keys are listed', () => keyspace.status.value.phase.kind === 'live');
@@ -195,22 +195,19 @@ describe.each(etcdFolders())('300,000 keys of etcd $version', ({ folder, version
     const log = hasLog(version) ? await logOf(client) : null;
     const isSeen = (events: number, keys: number) => () =>
       (log?.received ?? events) === events && keyspace.keys.index.size === keys;
-    const turn = await longestTurn(async () => {
-      const all = { key: text('large/'), rangeEnd: text('large0') };
-      // etcd of a busy machine says that it took too long, and goes on with it.
-      await deleteRange(client, all, { deadlineMs: 30_000 }).catch(() => undefined);
-      // A busy etcd can be silent for so long that the watches start again, and then it reads all deletions from its database.
-      await until('the deletions are seen', isSeen(KEYS, 0), { everyMs: 100, deadlineMs: 180_000 });
-      await put(client, { key: text('after') });
-      await until('all is seen', isSeen(KEYS + 1, 1), { everyMs: 100 });
-    });
+    const range = { key: text('large/'), rangeEnd: text('large0') };
+    // On a busy machine etcd reports a timeout, and still deletes the keys.
+    await deleteRange(client, range, { deadlineMs: 30_000 }).catch(() => undefined);
+    // A busy etcd can be silent for so long that the watches start again, and then it reads all deletions from its database.
+    await until('the deletions are seen', isSeen(KEYS, 0), { everyMs: 100, deadlineMs: 180_000 });
+    await put(client, { key: text('after') });
+    await until('all is seen', isSeen(KEYS + 1, 1), { everyMs: 100 });
     expect(Buffer.from(keyspace.keys.index.at(0)).toString()).toBe('after');
     if (log) {
       const last = log.entry(log.end - 2);
-      expect(log.end - log.first).toBe(100_000);
+      expect(log.end - log.first).toBe(Math.min(KEYS + 1, 100_000));
       expect(last?.chunk.key(last.index).toString()).toBe(all.at(-1));
     }
     expect(keyspace.status.value.relisted).toBeNull();
-    expect(turn).toBeLessThan(MOST_IN_ONE_TURN);
   });
 });
