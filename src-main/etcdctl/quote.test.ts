@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scaled } from '../../test/support/matrix';
 import { printfOf, quotedFormat, quoteWord } from './quote';
 
 /** Runs `script` in a shell from a file, so that it may have any length. */
@@ -43,7 +44,7 @@ describe('a quoted word', () => {
         expect(readByBash(quoted).map(String)).toEqual(words.map((word) => String(Buffer.from(word))));
         expect(Buffer.concat(readByBash(quoted))).toEqual(Buffer.concat(words));
       }),
-      { numRuns: 20 },
+      { numRuns: scaled(4, 20) },
     );
   });
 
@@ -76,7 +77,7 @@ it('nothing in quotes is special to fish or PowerShell', () => {
       for (const word of [quoteWord(bytes) ?? '', quotedFormat(bytes)])
         expect(word.replace(/^\$?'(.*)'$/su, '$1')).not.toMatch(/['\u2018-\u201b]|\\\\|\\$/);
     }),
-    { numRuns: 1000 },
+    { numRuns: scaled(200, 1000) },
   );
 });
 
@@ -87,7 +88,7 @@ describe('a printf of bytes', () => {
         const script = values.map((value) => `${printfOf(value)}\n`).join('');
         expect(run(shell, script)).toEqual(Buffer.concat(values));
       }),
-      { numRuns: 20 },
+      { numRuns: scaled(4, 20) },
     );
   });
 

@@ -1,6 +1,7 @@
 import { prefixEnd } from '@shared/bytes';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { scaled } from '../../test/support/matrix';
 import { Failure } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
 import { silentLog } from '../base/log';
@@ -61,7 +62,7 @@ describe('the keys of a cluster', () => {
         expect(keyspace.status.value.keys).toBe(source.keysAt(source.revision).length);
         keyspace.dispose();
       }),
-      { numRuns: 60 },
+      { numRuns: scaled(20, 60) },
     );
   });
 

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scaled } from '../../test/support/matrix';
 import { contradictionsIn } from './check';
 import type { HistoryLine } from './history';
 import { isLinearizable } from './search';
@@ -89,7 +90,7 @@ describe('the search', () => {
   it('agrees with trying every order', () => {
     fc.assert(
       fc.property(histories(7, true), (lines) => isLinearizable(lines) === byBruteForce(lines)),
-      { numRuns: 5000 },
+      { numRuns: scaled(500, 5000) },
     );
   });
 
@@ -108,14 +109,14 @@ describe('the search', () => {
         histories(7, true),
         (lines) => contradictionsIn(lines).length > 0 || isLinearizable(lines) === true,
       ),
-      { numRuns: 5000 },
+      { numRuns: scaled(500, 5000) },
     );
   });
 
   it('says that it gave up, and does not call that held', () => {
     const lines = [
-      ...Array.from({ length: 30 }, (_, index) => line('put', `v${index}`, 0, index + 2)),
-      line('get', null, 20, 40),
+      ...Array.from({ length: 1000 }, (_, index) => line('put', `v${index}`, 0, index + 2)),
+      line('get', null, 20, 1002),
     ];
     expect(bySearch([{ ...a, key: 'other' }, ...lines])).toEqual({
       outcome: 'undecided',

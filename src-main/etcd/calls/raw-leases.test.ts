@@ -1,9 +1,10 @@
 import { create, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { LeaseLeasesRequestSchema, LeaseLeasesResponseSchema } from '../gen/lease_pb';
 import { answerOf, checkOf } from '../links/answer';
-import { readMillion } from '../random-bytes.fixture';
+import { fuzz } from '../random-bytes.fixture';
 import { firstLeases, rawLeases } from './raw-leases';
 
 const read = async (bytes: Uint8Array, signal?: AbortSignal) => {
@@ -28,11 +29,11 @@ describe('the answer of a raw listing of leases', () => {
   });
 
   it('counts all leases, and has the 100,000 with the lowest IDs, in whatever order they come', async () => {
-    const ids = Array.from({ length: 350_000 }, (_, at) => BigInt(at + 1));
+    const ids = Array.from({ length: scaled(210_000, 350_000) }, (_, at) => BigInt(at + 1));
     for (const order of [ids, [...ids].reverse(), shuffled(ids)]) {
       const { ids: lowest, total } = await read(answer(order));
-      expect(total).toBe(350_000);
-      expect(lowest).toEqual(order.filter((id) => id <= 100_000n));
+      expect(total).toBe(ids.length);
+      expect(lowest.join()).toBe(order.filter((id) => id <= 100_000n).join());
     }
   });
 
@@ -58,13 +59,9 @@ describe('the answer of a raw listing of leases', () => {
     await expect(reading).rejects.toThrow('not wanted');
   });
 
-  it(
-    'is read or refused, whatever its bytes: a million random and mutated ones each end',
-    { timeout: 120_000 },
-    async () => {
-      expect(await readMillion(answer([1n, 300n, -5n]), (bytes) => read(bytes))).toBeGreaterThan(1000);
-    },
-  );
+  it('is read or refused, whatever its bytes', async () => {
+    expect(await fuzz(answer([1n, 300n, -5n]), (bytes) => read(bytes))).toBeGreaterThan(0.001);
+  });
 });
 
 /** All of them, in another order. */

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RangeRequestSchema, RangeResponseSchema } from '../gen/kv_pb';
 import { answerOf } from '../links/answer';
-import { readMillion } from '../random-bytes.fixture';
+import { fuzz } from '../random-bytes.fixture';
 import { keysIn } from '../../base/memory/key-run';
 import { rawPage, rawRange } from './raw-range';
 
@@ -78,19 +78,15 @@ describe('the answer of a raw range', () => {
     expect(() => page(damagedAtItsEnd, limit)).toThrow('too-many-fields');
   });
 
-  it(
-    'is read or refused, whatever its bytes: a million random and mutated ones each end',
-    { timeout: 120_000 },
-    async () => {
-      let wrong = 0;
-      const read = await readMillion(answer(['a', 'bb', 'ccc', '/a/longer/one']), (bytes) => {
-        const answered = page(bytes);
-        if ([...keysIn(answered.runs())].length !== answered.length) wrong++;
-      });
-      expect(wrong).toBe(0);
-      expect(read).toBeGreaterThan(1000);
-    },
-  );
+  it('is read or refused, whatever its bytes', async () => {
+    let wrong = 0;
+    const read = await fuzz(answer(['a', 'bb', 'ccc', '/a/longer/one']), (bytes) => {
+      const answered = page(bytes);
+      if ([...keysIn(answered.runs())].length !== answered.length) wrong++;
+    });
+    expect(wrong).toBe(0);
+    expect(read).toBeGreaterThan(0.001);
+  });
 });
 
 it('a page returns the key that was put last', () => {

@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Event_EventType, type Event } from '../gen/mvcc_pb';
 import { type WatchResponse, WatchResponseSchema } from '../gen/watch_pb';
 import { COUNT_LIMIT } from '../limits';
-import { readMillion } from '../random-bytes.fixture';
+import { fuzz } from '../random-bytes.fixture';
 import { readResponse } from './watch-response';
 
 function read(bytes: Uint8Array) {
@@ -99,27 +99,23 @@ describe('a response of a watch, decoded by hand', () => {
     }
   });
 
-  it(
-    'is read or refused, whatever its bytes: a million random and mutated ones each end',
-    { timeout: 120_000 },
-    async () => {
-      const pairOf = (key: string) => ({
-        key: Buffer.from(key),
-        modRevision: 300n,
-        version: 2n,
-        value: Buffer.from('v'),
-      });
-      const events = [
-        { kv: pairOf('a'), prevKv: pairOf('a') },
-        { type: Event_EventType.DELETE, kv: pairOf('b') },
-      ];
-      const whole = toBinary(
-        WatchResponseSchema,
-        create(WatchResponseSchema, { header: { revision: 300n }, events }),
-      );
-      expect(await readMillion(whole, read)).toBeGreaterThan(1000);
-    },
-  );
+  it('is read or refused, whatever its bytes', async () => {
+    const pairOf = (key: string) => ({
+      key: Buffer.from(key),
+      modRevision: 300n,
+      version: 2n,
+      value: Buffer.from('v'),
+    });
+    const events = [
+      { kv: pairOf('a'), prevKv: pairOf('a') },
+      { type: Event_EventType.DELETE, kv: pairOf('b') },
+    ];
+    const whole = toBinary(
+      WatchResponseSchema,
+      create(WatchResponseSchema, { header: { revision: 300n }, events }),
+    );
+    expect(await fuzz(whole, read)).toBeGreaterThan(0.001);
+  });
 });
 
 function told({ events, ...rest }: ReturnType<typeof read>) {

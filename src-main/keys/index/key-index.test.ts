@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { runsOf } from '../../base/memory/key-run.fixture';
 import { CHUNK_KEYS } from './chunk';
 import { KeyIndex } from './key-index';
@@ -64,7 +65,7 @@ describe('the index of keys', () => {
         );
         for (const chunk of index.chunks) expect(chunk.count).toBeGreaterThan(0);
       }),
-      { numRuns: 30 },
+      { numRuns: scaled(5, 30) },
     );
   });
 
@@ -90,7 +91,7 @@ describe('the index of keys', () => {
         expect(all(index).map(hex)).toEqual(keys.map(hex));
         expect(keys.map((one) => index.rank(one))).toEqual([...keys.keys()]);
       }),
-      { numRuns: 20 },
+      { numRuns: scaled(4, 20) },
     );
   });
 
@@ -145,13 +146,14 @@ describe('the index of keys', () => {
           if (then && then.look !== now.look) expect(now.stamp).not.toBe(then.stamp);
         }
       }),
+      { numRuns: scaled(30, 100) },
     );
   });
 
-  it('holds a million keys in little more than their bytes', () => {
+  it('holds many keys in little more than their bytes', () => {
     const index = new KeyIndex();
     let bytes = 0;
-    for (let n = 0; n < 200_000; n++) {
+    for (let n = 0; n < scaled(20_000, 200_000); n++) {
       const one = new TextEncoder().encode(`/registry/services/shop/instance/${String(n).padStart(12, '0')}`);
       bytes += one.length;
       index.insert(one);

@@ -1,6 +1,7 @@
 import type { TreeRow } from '@shared/contract/keys';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { LiveKeys } from '../index/live-keys';
 import { MAX_DEPTH, MAX_FOLDER } from '../index/segments';
 import { JOINED_LEVELS } from './outline/part';
@@ -123,9 +124,9 @@ const keysAtLimits = fc
 
 describe('the rows of a tree', () => {
   it.each([
-    ['a few keys', fewKeys, 300, 0.85],
-    ['many keys', manyKeys, 20, 0.85],
-    ['deep and long keys', keysAtLimits, 60, 0.995],
+    ['a few keys', fewKeys, scaled(100, 300), 0.85],
+    ['many keys', manyKeys, scaled(5, 20), 0.85],
+    ['deep and long keys', keysAtLimits, scaled(15, 60), 0.995],
   ] as const)(
     'are those of a plain model, for %s that come and go',
     async (_, anyKeys, numRuns, openShare) => {

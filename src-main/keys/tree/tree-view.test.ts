@@ -2,6 +2,7 @@ import { bytesEqual } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { DisposableStore } from '../../base/lifecycle';
 import { LiveKeys } from '../index/live-keys';
 import { Segments } from '../index/segments';
@@ -153,7 +154,7 @@ describe('the tree of keys', () => {
         expect(readable(tree.rows(0, tree.length)).join('\n')).toBe(expected);
         await tree.dispose();
       }),
-      { numRuns: 15 },
+      { numRuns: scaled(5, 15) },
     );
   });
 
@@ -273,7 +274,7 @@ describe('the tree of keys', () => {
         expect(await tree.reveal(text('nowhere'))).toBeNull();
         await tree.dispose();
       }),
-      { numRuns: 50 },
+      { numRuns: scaled(20, 50) },
     );
   });
 

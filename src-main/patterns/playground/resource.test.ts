@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { Resource } from './resource';
 
 /** Each token in the list takes its next step: it reads, or writes what it read plus one. */
@@ -19,7 +20,7 @@ function lostBy(steps: readonly bigint[], checksTokens: boolean): number {
 it('with fencing tokens no order of reads and writes loses an update', () => {
   fc.assert(
     fc.property(fc.array(fc.bigInt(1n, 4n), { maxLength: 30 }), (steps) => lostBy(steps, true) === 0),
-    { numRuns: 2000 },
+    { numRuns: scaled(200, 2000) },
   );
 });
 

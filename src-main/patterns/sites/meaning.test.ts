@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { storedLease } from './kubernetes-lease.fixture';
 import { meaningOf } from './meaning';
 
@@ -59,7 +60,7 @@ it('a damaged Lease has no term, or one that is a date', () => {
     for (const [at, byte] of changes) value[at] = byte;
     return !Number.isNaN(new Date(meaningOf('election', 'k', value).term?.endsAt ?? 0).getTime());
   });
-  fc.assert(holds, { numRuns: 20_000 });
+  fc.assert(holds, { numRuns: scaled(2000, 20_000) });
 });
 
 it('very deep JSON is shown as text', () => {

@@ -1,10 +1,11 @@
-import { gunzipSync, gzipSync } from 'node:zlib';
+import { deflateSync, gunzipSync, gzipSync } from 'node:zlib';
 import { encode as toMsgpack } from '@msgpack/msgpack';
 import { type FormatName, MAX_DECODED, MAX_UNASKED } from '@shared/contract/values';
 import { CONTROLS } from '@shared/values/plain';
 import { encode as toCbor } from 'cbor2';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { hex, samples } from './samples.fixture';
 import { tasks } from './tasks';
 
@@ -69,6 +70,7 @@ describe('a value', () => {
 
   it.each([
     ['gzip', 'too-large', gzipSync(Buffer.alloc(MAX_DECODED + 1))],
+    ['zlib', 'too-large', deflateSync(Buffer.alloc(MAX_DECODED + 1))],
     ['zstd', 'too-large', hex('28b52ffd 00 a0 010000')],
     ['zstd', 'too-large', hex(`28b52ffd 00 38 ${'020010 61'.repeat(200)} 010000`)],
     ['zstd', 'too-large', hex(`28b52ffd 00 70 ${'0a0000 61'.repeat(1000)} 010000`)],
@@ -154,7 +156,7 @@ describe('the rule for saving', () => {
       fc.property(value, value, (before, after) => {
         expect(encode(textOf(after, steps), before, steps)).toEqual({ value: Buffer.from(after) });
       }),
-      { numRuns: 300, seed: 1 },
+      { numRuns: scaled(40, 300), seed: 1 },
     );
   });
 });

@@ -1,6 +1,7 @@
 import { encode, ExtData } from '@msgpack/msgpack';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { Misfit } from '../format/format';
 import { msgpackToJson } from './msgpack-json';
 
@@ -15,7 +16,7 @@ it('reads any JSON data that the library wrote', () => {
         expect(JSON.stringify(JSON.parse(read(encode(data))))).toBe(JSON.stringify(data));
       },
     ),
-    { numRuns: 2000, seed: 1 },
+    { numRuns: scaled(200, 2000), seed: 1 },
   );
 });
 

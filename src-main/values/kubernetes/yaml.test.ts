@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { Misfit, TooLarge } from '../format/format';
 import { fromJson, toJson, treeOf } from './tree';
 import { fromYaml, toYaml } from './yaml';
@@ -30,7 +31,7 @@ it('every tree is read back from its YAML and from its JSON', () => {
       expect(fromYaml(toYaml(tree).toString()).tree).toEqual(tree);
       expect(fromJson(toJson(tree))).toEqual(tree);
     }),
-    { numRuns: 1000 },
+    { numRuns: scaled(100, 1000) },
   );
 });
 

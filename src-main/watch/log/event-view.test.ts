@@ -5,6 +5,7 @@ import { ROW_BYTES } from '@shared/contract/watch';
 import { keyChanges } from '@shared/contract/watch-rules';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { type Event, Event_EventType, EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
 import { EventView } from './event-view';
@@ -137,7 +138,7 @@ describe('the views of a watch log', () => {
         const shownEvents = model.entries.filter((entry) => entry !== 'marker').length;
         expect(log.received).toBe(shownEvents);
       }),
-      { numRuns: 150 },
+      { numRuns: scaled(40, 150) },
     );
   });
 

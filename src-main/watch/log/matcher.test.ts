@@ -3,6 +3,7 @@ import type { EventFilter } from '@shared/contract/watch';
 import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-rules';
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
 import { EventView } from './event-view';
@@ -70,6 +71,7 @@ it('a field is the one that JSON.parse finds, also in damaged JSON', () => {
       return undefined;
     }
   };
+  const numRuns = scaled(1500, 10_000);
   let fields = 0;
   fc.assert(
     fc.property(whole, damage, fc.array(name, { minLength: 1, maxLength: 3 }), (valid, harm, path) => {
@@ -79,9 +81,9 @@ it('a field is the one that JSON.parse finds, also in damaged JSON', () => {
       if (found !== undefined) fields++;
       expect(found === undefined || typeof wanted === 'string' ? found : JSON.parse(found)).toEqual(wanted);
     }),
-    { numRuns: 10_000 },
+    { numRuns },
   );
-  expect(fields).toBeGreaterThan(300);
+  expect(fields).toBeGreaterThan(numRuns / 100);
 });
 
 it('a field is found at any depth, and without the blanks between its parts', () => {
@@ -97,7 +99,7 @@ it('a pattern agrees with its regular expression, and ends where that would not'
       (pattern, text) =>
         patternOf(pattern)(Buffer.from(text)) === new RegExp(`^${pattern.replaceAll('*', '.*')}$`).test(text),
     ),
-    { numRuns: 2000 },
+    { numRuns: scaled(300, 2000) },
   );
   expect(patternOf(`${'*a'.repeat(400)}*b*`)(Buffer.alloc(2 ** 20, 'a'))).toBe(false);
 });

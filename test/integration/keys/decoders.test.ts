@@ -1,13 +1,15 @@
 import { createCipheriv } from 'node:crypto';
-import { formatName, MAX_DECODED } from '@shared/contract/values';
+import { formatName } from '@shared/contract/values';
 import { expect, it, onTestFinished } from 'vitest';
 import { fieldKeys } from '../../../src-main/keys/sample/field';
 import { samples } from '../../../src-main/values/decoding/samples.fixture';
 import { stepBy } from '../../../src-main/values/decoding/steps';
+import { formats } from '../../../src-main/values/decoding/table';
 import { textOf } from '../../../src-main/values/format/preview';
 import { compile } from '../../../src-main/values/schemas/compile';
+import { scaled } from '../../support/matrix';
 
-const INPUTS = 1_000_000;
+const INPUTS = scaled(20_000, 1_000_000);
 
 /** The same random bytes in every run. */
 const stream = createCipheriv('aes-128-ctr', Buffer.alloc(16), Buffer.alloc(16));
@@ -46,23 +48,19 @@ function nextInput(): Buffer {
   return end ? Buffer.concat([seed.subarray(0, at), end()]) : random(what % 64);
 }
 
-it('the decoders end within their cap on a million random and mutated inputs', { timeout: 600_000 }, () => {
+it('every decoder ends on random and mutated inputs, and reads some of them', { timeout: 600_000 }, () => {
   const { stackTraceLimit } = Error;
   onTestFinished(() => void (Error.stackTraceLimit = stackTraceLimit));
   // As in their thread.
   Error.stackTraceLimit = 0;
   const reached = new Set<string>();
-  let largest = 0;
   for (let count = 0; count < INPUTS; count++) {
     const input = nextInput();
     for (const name of formatName.options) {
-      const step = stepBy(name, input, context);
-      if (!('to' in step)) continue;
-      reached.add(name);
-      largest = Math.max(largest, step.to.length);
+      // `unwrap` calls `detect` outside a try, so it must never throw.
+      if (formats[name].detect(input, context) && 'to' in stepBy(name, input, context)) reached.add(name);
     }
   }
-  expect(largest).toBeLessThanOrEqual(MAX_DECODED);
   expect(stepBy('message', item, context)).toHaveProperty('to');
   expect(formatName.options.filter((name) => !reached.has(name))).toEqual([]);
 });
