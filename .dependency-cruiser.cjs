@@ -105,12 +105,11 @@ module.exports = {
     {
       name: 'grpc-in-links-only',
       comment:
-        'What dials an endpoint and sends its calls stands in one place, with the guard on writes. frames.ts mends how it reads, sessions.ts and metering.ts what it takes, and limited-dials.ts how long it waits; failures.ts reads the codes.',
+        'What dials an endpoint and sends its calls stands in one place, with the guard on writes. grpc-patches.ts has all patches of the library, and failures.ts reads its codes.',
       severity: 'error',
       from: {
         path: '^src-',
-        pathNot:
-          '^src-main/etcd/(links/(wire|detour|bounded-answers|dials/limited-dials|http2/(sessions|metering)|frames(\\.test)?)\\.ts|failures(\\.test)?\\.ts)$',
+        pathNot: '^src-main/etcd/(links/(wire|detour|grpc-patches)\\.ts|failures(\\.test)?\\.ts)$',
       },
       to: { path: npm('@grpc/grpc-js'), dependencyTypesNot: ['type-only'] },
     },

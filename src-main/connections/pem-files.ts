@@ -6,7 +6,6 @@ import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
 import { refuseForeign } from '../base/files/own-folder';
 import { readRegularSync } from '../base/files/regular-file';
-import { hazardIn } from '../etcd/tls/hazards';
 import type { ConnectionRecord } from './records';
 
 /**
@@ -108,7 +107,6 @@ export function partsOf(text: string): PemPart[] {
 
 /** The first certificate; null when there is none that can be read. */
 function certificateIn(text: string): X509Certificate | null {
-  if (hazardIn(text)) return null;
   try {
     return new X509Certificate(text);
   } catch {

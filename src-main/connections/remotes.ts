@@ -9,7 +9,6 @@ import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { EtcdClient } from '../etcd/links/client';
 import { type Access, type Credentials, openCredentials } from '../etcd/links/credentials';
-import { hazardIn } from '../etcd/tls/hazards';
 import type { ObservedMembers } from './observed-members';
 import { Passwords } from './passwords';
 import { partsOf, PemFiles } from './pem-files';
@@ -124,9 +123,7 @@ export class RemoteConnections implements Disposable {
   /** Keeps a PEM file that was handed in: see the contract. */
   keepPem(name: string, text: string): KeptPem {
     const parts = partsOf(text);
-    if (parts.length > 0) return { parts, path: this.#pemFiles.keep(name, text) };
-    const hazard = hazardIn(text);
-    return { parts, path: '', ...(hazard && { hazard }) };
+    return { parts, path: parts.length > 0 ? this.#pemFiles.keep(name, text) : '' };
   }
 
   /** The credentials of a draft. A password that the draft omits is the saved one of `id`. For `security` see `Identity`. */

@@ -6,7 +6,7 @@ import { quorumOf } from '@shared/etcd/quorum';
 import { Failure, isFailure } from '../base/failure';
 import { pause } from '../base/live';
 import { put, range } from '../etcd/calls/kv';
-import { kvCalls } from '../etcd/calls/kv-answers';
+import { KV } from '../etcd/gen/kv_pb';
 import { asFailure } from '../etcd/failures';
 import type { CallOptions } from '../etcd/links/call-options';
 import type { EtcdClient } from '../etcd/links/client';
@@ -116,7 +116,7 @@ export class Subject {
 
   #answers({ clientUrl }: ClusterNode, serializable: boolean): Promise<boolean> {
     return succeeds(
-      this.client.callAt(clientUrl, kvCalls.range, { key: PROBE_KEY, serializable }, this.#briefly),
+      this.client.callAt(clientUrl, KV.method.range, { key: PROBE_KEY, serializable }, this.#briefly),
     );
   }
 
@@ -190,7 +190,7 @@ export class Subject {
 
   async #anyWrites(nodes: readonly ClusterNode[]): Promise<boolean> {
     const tries = nodes.map(({ clientUrl }) =>
-      succeeds(this.client.callAt(clientUrl, kvCalls.put, { key: PROBE_KEY }, this.#briefly)),
+      succeeds(this.client.callAt(clientUrl, KV.method.put, { key: PROBE_KEY }, this.#briefly)),
     );
     return (await Promise.all(tries)).some(Boolean);
   }

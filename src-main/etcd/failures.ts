@@ -7,7 +7,6 @@ import { ANSWER_MIB } from './limits';
 import { NO_WAY } from './route';
 import { isTokenRefused, serverFailure } from './server-failures';
 import type { Subject } from './subject';
-import { WASTEFUL } from './waste';
 
 /** The facts about a failed call that its failure needs. */
 export interface FailedCall {
@@ -80,13 +79,9 @@ function waitedMsOf(error: unknown): number | null {
   return error instanceof Error && 'waitedMs' in error ? Number(error.waitedMs) : null;
 }
 
-/**
- * What gRPC finds wrong with an answer, rather than the server with the call; null for nothing. About a message that it
- * cannot unpack it says neither a code nor a text.
- */
+/** What gRPC finds wrong with an answer; null when the error is about something else. */
 function damageTold(error: unknown): Damage | null {
   if (typeof error !== 'object' || error === null || !('details' in error)) return null;
-  if (error.details === undefined) return 'packing';
   if (error.details === 'No message received') return 'empty';
   const { details } = readError(error);
   const [, most] = /^Received message larger than max \(\d+ vs (\d+)\)/.exec(details) ?? [];
@@ -151,7 +146,6 @@ const problems: ReadonlyMap<string, ConnectionReason> = new Map([
   ['ENETUNREACH', { kind: 'no-route-to-network' }],
   ['ENOTFOUND', { kind: 'host-not-found' }],
   ['EAI_AGAIN', { kind: 'host-not-found-now' }],
-  [WASTEFUL, { kind: 'wasteful' }],
 ]);
 
 /** Why there is no connection; where that is unknown, the shortest part of gRPC's text that says it. */

@@ -4,7 +4,7 @@
  */
 export const ANSWER_MIB = 256;
 
-/** The limit for all answers that are arriving; see `links/bounded-answers.ts`. The responses that a connection's watches work on have the same limit. */
+/** The limit for all responses that the watches of a connection are working on, with the parts of unfinished revisions. */
 export const ANSWERS_MIB = 512;
 
 /**
@@ -13,27 +13,11 @@ export const ANSWERS_MIB = 512;
  */
 export const LEAST_PART_KIB = 128;
 
-/** The same as `ANSWER_MIB` for calls that are answered with a few figures and names. */
-export const SMALL_ANSWER_MIB = 16;
-
 /**
- * Limits for a status. Each endpoint may be asked for it dozens of times a second; etcd's has about 20 fields. The size limit
- * also applies to a member list.
- */
-export const STATUS_MIB = 1;
-export const MOST_STATUS_FIELDS = 1000;
-
-/**
- * Fields of an answer that is decoded to messages, those of the messages in it included, at most. As many take the
- * decoder up to 0.2 s. The largest that etcd gives is a lease with its keys; what is larger is read by hand.
+ * The most fields in an answer that is decoded to messages. So many take the decoder up to 0.2 s. Only a lease with its keys gets
+ * that large; other long answers are read by hand.
  */
 export const MOST_FIELDS = 200_000;
-
-/**
- * Text in an answer that is decoded to messages, at most. As much takes the decoder 0.1 s. etcd's own answers have names,
- * addresses and errors; keys and values are bytes.
- */
-export const MOST_TEXT_MIB = 16;
 
 /** Fields of one message, at most, besides the items of its lists, such as keys. */
 export const MOST_OTHER_FIELDS = 100;
@@ -49,12 +33,6 @@ export const MOST_TOLD_RANGES_KIB = 64;
 
 /** A member list is cut to this length, because every update sends it to the windows. etcd advises seven. */
 export const MOST_MEMBERS = 100;
-
-/**
- * Characters of texts that every update sends to the windows: one member's errors, all names of a member list, and a version.
- * etcd has an error of 45 characters for each alarm, and one for a missing leader.
- */
-export const MOST_TOLD = { errors: 1500, names: 1500, version: 50 } as const;
 
 /** Revisions, terms and indexes count up by one and stay below this: a million a second would take 146,000 years. */
 export const COUNT_LIMIT: bigint = 2n ** 62n;

@@ -13,7 +13,6 @@ import {
   Maintenance,
 } from './gen/maintenance_pb';
 import { Watch } from './gen/watch_pb';
-import { ANSWER_MIB, SMALL_ANSWER_MIB, STATUS_MIB } from './limits';
 
 /** The path of an RPC on the wire, such as `/etcdserverpb.KV/Range`. */
 export function rpcPath({ parent, name }: DescMethod): string {
@@ -63,34 +62,6 @@ const readsIf: ReadonlyMap<string, (request: Message) => boolean> = new Map([
 
 /** Writes that may be repeated, because a second one changes nothing beyond the first. */
 const repeatable: ReadonlySet<string> = new Set([Lease.method.leaseKeepAlive].map(rpcPath));
-
-/** RPCs whose answers hold keys, values, leases, users or roles, of which there can be many. */
-const large: ReadonlySet<string> = new Set(
-  [
-    // Several parts of a stream are read ahead, and etcd keeps each of them small.
-    ...Object.values(KV.method).filter((method) => method !== KV.method.rangeStream),
-    Watch.method.watch,
-    Lease.method.leaseTimeToLive,
-    Lease.method.leaseLeases,
-    Maintenance.method.snapshot,
-    Auth.method.userGet,
-    Auth.method.userList,
-    Auth.method.roleList,
-    Election.method.leader,
-    Election.method.observe,
-  ].map(rpcPath),
-);
-
-/** RPCs that are asked again and again, and whose answers have a few hundred bytes. */
-const polled: ReadonlySet<string> = new Set(
-  [Maintenance.method.status, Cluster.method.memberList].map(rpcPath),
-);
-
-/** The largest answer that is accepted to an RPC, by its path. */
-export function mostAnswerMib(path: string): number {
-  if (polled.has(path)) return STATUS_MIB;
-  return large.has(path) ? ANSWER_MIB : SMALL_ANSWER_MIB;
-}
 
 /**
  * Whether a call changes anything in the cluster: keys, leases, members, users, or how a member works. An RPC that

@@ -9,7 +9,7 @@ import {
   type RemoveResult,
 } from '@shared/contract/keys';
 import { Failure, isFailure } from '../base/failure';
-import { kvCalls } from '../etcd/calls/kv-answers';
+import { KV } from '../etcd/gen/kv_pb';
 import type { CallOptions } from '../etcd/links/call-options';
 import { VALUE_DEADLINE, VALUE_LIMIT } from '../etcd/limits';
 import type { EtcdClient } from '../etcd/links/client';
@@ -72,7 +72,7 @@ export async function getAtMember(
   const request = { key: some(key), ...fromOwnStore() };
   const reads = await Promise.allSettled(
     client.endpoints.map(async (endpoint) => {
-      const { kvs, header } = await client.callAt(endpoint, kvCalls.range, request, {
+      const { kvs, header } = await client.callAt(endpoint, KV.method.range, request, {
         ...VALUE_LIMIT,
         ...options,
       });

@@ -24,15 +24,9 @@ const BATCH = 1000;
  */
 const PAGE = 20_000;
 /**
- * Pages allowed on top of two per confirmed key, which is the most that halving needs. They hold millions of newer keys, so a
- * server that needs more is making keys up.
+ * Pages allowed on top of two per confirmed key, which is the most that halving needs. They leave room for millions of newer keys.
  */
 const SPARE_PAGES = 1000;
-/**
- * Refused batches in a row, while no page shows a newer key that would explain them. A key that comes and goes between two pages
- * causes ten at most before halving has found it.
- */
-const MOST_REFUSALS = 50;
 
 export interface PrefixRemoval extends KeyFolder {
   /** The result of `countPrefix` that the user confirmed. */
@@ -52,7 +46,7 @@ export interface RemovalReport {
  * transaction that no key in it was created after the confirmed revision; newer keys are kept. With `all`, each batch
  * deletes what is there at that moment. Returns how many keys it deleted, and how many are in the folder afterwards. Starts
  * with `checkCount`, and fails as that does. Later it fails with OTHER_CLUSTER or WENT_BACK, before the next batch, when the cluster
- * was replaced, and with ANSWER_UNREADABLE when its keys never end or it refuses every batch.
+ * was replaced, and with ANSWER_UNREADABLE when its keys never end.
  *
  * After the signal it ends before the next batch: a batch that was sent is waited for, so that the count stays right.
  */
@@ -68,7 +62,6 @@ export async function removeInBatches(
   let gone: Uint8Array | null = null;
   let count = 0;
   let pagesLeft = 2 * confirmed.count + SPARE_PAGES;
-  let refusals = 0;
   let mostKeys = PAGE;
   deleted(count);
 
@@ -103,7 +96,6 @@ export async function removeInBatches(
       return remove(span);
     }
     reached = answer.header?.revision ?? reached;
-    refusals = answer.succeeded ? 0 : refusals + 1;
     if (!answer.succeeded) return false;
     gone = span.key;
     client.lineage.saw(asked, { kind: 'delete', key: span.key, modRevision: reached });
@@ -134,8 +126,6 @@ export async function removeInBatches(
       limit = Math.min(nextLimit(limit, performance.now() - askedAt), mostKeys);
       // A read is repeated when its connection breaks, so another history may have sent this page.
       await checkHistory(client, signal);
-      if (upTo !== null && page.kvs.some(({ createRevision }) => createRevision > upTo)) refusals = 0;
-      if (refusals > MOST_REFUSALS) throw unreadable(new Damaged('refusals'), client);
       const spans = upTo === null ? allSpans(page, whole, batch) : spansUpTo(page, upTo, batch);
       for (const span of spans)
         if (!(await remove(span)) && batch > 1) await removeWithin(span, Math.ceil(batch / 2));

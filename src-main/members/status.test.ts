@@ -1,6 +1,4 @@
 import { create } from '@bufbuild/protobuf';
-import { memberStatus as contract } from '@shared/contract/members';
-import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { StatusResponseSchema } from '../etcd/gen/maintenance_pb';
 import { memberStatus } from './status';
@@ -42,14 +40,6 @@ describe('the status of a member', () => {
     });
   });
 
-  it('keeps its alarms when there are too many errors', () => {
-    const alarms = ['memberID:2 alarm:CORRUPT ', 'memberID:1 alarm:NOSPACE '];
-    const errors = [...Array<string>(20).fill('x'.repeat(200)), ...alarms.toReversed()];
-    const status = memberStatus(create(StatusResponseSchema, { ...answer, errors }));
-    expect(status.errors.slice(0, 2)).toEqual(alarms);
-    expect(status.errors.at(-1)).toBe('…');
-  });
-
   it.each(['3.4.23', '3.5.30', '2.3.8', '', 'unknown'])(
     'of version %j is too old for what 3.6 added',
     (version) => {
@@ -70,58 +60,16 @@ describe('the status of a member', () => {
     },
   );
 
-  it.each([
-    ['a size below zero', { dbSize: -1n }, 'dbSize', '-1', 'negative'],
-    ['a part in use below zero', { dbSizeInUse: -5n }, 'dbSizeInUse', '-5', 'negative'],
-    ['more in use than there is', { dbSizeInUse: 24_577n }, 'dbSizeInUse', '24577', 'above-size'],
-    [
-      'a term that no cluster reaches',
-      { raftTerm: 2n ** 64n - 1n },
-      'raftTerm',
-      String(2n ** 64n - 1n),
-      'too-large',
-    ],
-    [
-      'an applied index that none reaches',
-      { raftAppliedIndex: 2n ** 63n },
-      'raftAppliedIndex',
-      String(2n ** 63n),
-      'too-large',
-    ],
-    [
-      'entries that it applied and nobody committed',
-      { raftIndex: 3n, raftAppliedIndex: 9000n },
-      'raftIndex',
-      '3',
-      'below-applied',
-    ],
-    [
-      'a revision that no cluster reaches',
-      { header: { ...answer.header, revision: 2n ** 62n } },
-      'revision',
-      String(2n ** 62n),
-      'too-large',
-    ],
-    ['a revision below zero', { header: { ...answer.header, revision: -1n } }, 'revision', '-1', 'negative'],
-  ] as const)('with %s does not know that figure, and all others', (_, lie, figure, said, why) => {
-    const status = memberStatus(create(StatusResponseSchema, { ...answer, ...lie }));
-    expect(status.impossible).toEqual([{ figure, said, why }]);
-    expect(status[figure]).toBeNull();
-    const unknown = Object.values(status).filter((value) => value === null);
-    expect(unknown).toHaveLength(1);
-    expect(v.is(contract, status)).toBe(true);
-  });
-
   it('that applied entries while it answered has them committed', () => {
     const status = memberStatus(
       create(StatusResponseSchema, { ...answer, raftIndex: 9n, raftAppliedIndex: 12n }),
     );
-    expect(status).toMatchObject({ raftIndex: '12', raftAppliedIndex: '12', impossible: [] });
+    expect(status).toMatchObject({ raftIndex: '12', raftAppliedIndex: '12' });
   });
 
   it('whose quota is switched off says so, as etcd does', () => {
     const status = memberStatus(create(StatusResponseSchema, { ...answer, dbSizeQuota: -1n }));
-    expect(status).toMatchObject({ dbSizeQuota: -1, impossible: [] });
+    expect(status).toMatchObject({ dbSizeQuota: -1 });
   });
 
   it('without a leader says so', () => {

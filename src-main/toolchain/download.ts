@@ -25,11 +25,6 @@ export const STALL_MS = 30_000;
 const MAX_TEXT_BYTES = 1024 * 1024;
 const MAX_FILE_BYTES = 512 * 1024 * 1024;
 
-/** Headers and framing may take this much more than the content. Node would read any number of empty lines or one-byte chunks. */
-const MAX_OVERHEAD_BYTES = 1024 * 1024;
-/** Content earns more allowance for overhead, but only this much can be saved up. */
-const MAX_SAVED_BYTES = 4 * MAX_OVERHEAD_BYTES;
-
 export interface Downloaded {
   /** SHA-256 of the received data, lower-case hex. */
   readonly sha256: string;
@@ -107,15 +102,8 @@ async function transfer<T>(
 ): Promise<T | null> {
   const stop = new AbortController();
   const end = () => stop.abort();
-  let [brought, credit] = [0, MAX_OVERHEAD_BYTES];
-  const arrived = (bytes: number) => {
-    brought += bytes;
-    credit = Math.min(MAX_SAVED_BYTES, credit + 2 * bytes);
-  };
-  const read = (bytes: number) => {
-    credit -= bytes;
-    if (credit < 0) stop.abort(new DownloadError({ kind: 'too-long' }));
-  };
+  let brought = 0;
+  const arrived = (bytes: number) => void (brought += bytes);
   const waiting = whenIdle(
     () => brought,
     stallMs,
@@ -125,7 +113,7 @@ async function transfer<T>(
   signal.addEventListener('abort', end);
   let response: IncomingMessage | null = null;
   try {
-    response = await get(new URL(url), environment, stop.signal, read);
+    response = await get(new URL(url), environment, stop.signal);
     const status = response.statusCode ?? 0;
     if (status === 404 || status === 410) return null;
     if (status !== 200)

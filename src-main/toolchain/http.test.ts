@@ -1,8 +1,6 @@
-import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { createServer } from 'node:http';
-import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
@@ -195,45 +193,4 @@ it.each([
     `data.reason.${field}`,
     expect.stringMatching(/^.{500}…$/),
   );
-});
-
-const CHUNKED = 'HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n';
-it.each([
-  ['empty lines', '', '\r\n'],
-  ['zeros in the size of a chunk', CHUNKED, '00'],
-  ['chunks of one byte', CHUNKED, '1\r\na\r\n'],
-])('a download ends when the server sends megabytes of %s', async (_, head, filler) => {
-  const host = await serve(createServer(({ socket }) => socket.write(head + filler.repeat(1_000_000))));
-  await expect(downloadText(`http://${host}/`, network(), signal)).rejects.toMatchObject({
-    data: { reason: { kind: 'too-long' } },
-  });
-});
-
-it('a download ends when the proxy sends megabytes instead of opening a tunnel', async () => {
-  const server = createServer().on('connect', (_request, socket) =>
-    socket
-      .on('error', () => undefined)
-      .resume()
-      .end('\r\n'.repeat(1_000_000)),
-  );
-  const through = network({ https_proxy: await serve(server) });
-  await expect(downloadText('https://releases.invalid/x', through, signal)).rejects.toMatchObject({
-    data: { reason: { kind: 'too-long' } },
-  });
-});
-
-it('a download ends when the server floods its TLS handshake', async () => {
-  // A record full of HelloRequests, which a client ignores during a handshake.
-  const record = Buffer.concat([Buffer.from([22, 3, 3, 64, 0]), Buffer.alloc(2 ** 14)]);
-  const server = createTcpServer((socket) => {
-    socket
-      .on('error', () => undefined)
-      .once('data', () => socket.write(Buffer.alloc(500 * record.length, record)));
-  }).listen(0, '127.0.0.1');
-  onTestFinished(() => void server.close());
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await expect(downloadText(`https://127.0.0.1:${port}/x`, network(), signal)).rejects.toMatchObject({
-    data: { reason: { kind: 'too-long' } },
-  });
 });

@@ -6,9 +6,9 @@ import { connect, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
-import { ALGORITHMS } from '../etcd/tls/hardening';
-import { refuseBusywork } from '../etcd/tls/renegotiation';
-import { serverNameOf } from '../etcd/tls/server-name';
+import { lookup } from '../etcd/links/dials/lookups';
+import { ALGORITHMS } from '../etcd/tls/algorithms';
+import { checkServerName, serverNameOf } from '../etcd/tls/server-name';
 import { shown } from '../base/large-parts';
 import type { Environment } from '../base/programs/user-environment';
 import { proxyFor } from './proxy';
@@ -30,25 +30,18 @@ export class DownloadError extends Error {
 const MAX_REDIRECTS = 5;
 /** What is downloaded gets run, so NODE_TLS_REJECT_UNAUTHORIZED must not switch off the check. */
 const VERIFIED = { rejectUnauthorized: true };
-/** How often TLS overhead is counted. Milliseconds. */
-const METER_MS = 100;
 const HEADERS = { 'user-agent': 'quorate', accept: '*/*', 'accept-encoding': 'identity' };
 
 /**
  * Requests `url` and resolves when the headers of the answer are there; the caller reads or destroys the body.
  * Follows redirects, but never from https to http. Uses the proxy named in `environment`, which Node's own `fetch`
  * cannot do before Node 24. `signal` aborts the request at any time, including its body. Throws a
- * `DownloadError`, or what Node throws; see `transfer`. `read` is told of all bytes that arrive, with headers and framing.
+ * `DownloadError`, or what Node throws; see `transfer`.
  */
-export async function get(
-  url: URL,
-  environment: Environment,
-  signal: AbortSignal,
-  read: (bytes: number) => void,
-): Promise<IncomingMessage> {
+export async function get(url: URL, environment: Environment, signal: AbortSignal): Promise<IncomingMessage> {
   let at = url;
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-    const response = await getOnce(at, environment, signal, read);
+    const response = await getOnce(at, environment, signal);
     const { location } = response.headers;
     const status = response.statusCode ?? 0;
     if (![301, 302, 303, 307, 308].includes(status) || location === undefined) return response;
@@ -61,12 +54,7 @@ export async function get(
   throw new DownloadError({ kind: 'redirects', most: MAX_REDIRECTS });
 }
 
-async function getOnce(
-  url: URL,
-  environment: Environment,
-  signal: AbortSignal,
-  read: (bytes: number) => void,
-): Promise<IncomingMessage> {
+async function getOnce(url: URL, environment: Environment, signal: AbortSignal): Promise<IncomingMessage> {
   if (url.protocol !== 'https:' && url.protocol !== 'http:')
     throw new DownloadError({ kind: 'scheme', scheme: url.protocol });
   const bare = new URL(url.origin + url.pathname + url.search);
@@ -77,38 +65,29 @@ async function getOnce(
   if (url.protocol === 'http:') {
     const request = via
       ? requestPlain({ ...proxyOptions(via, signal, headers), path: bare.href })
-      : requestPlain(bare, { headers, agent: false, signal });
-    return answer(request, read);
+      : requestPlain(bare, { headers, agent: false, signal, lookup });
+    return answer(request);
   }
-  const socket = await (via ? tunnel(via, url, signal, read) : dial(url, signal));
-  return answer(
-    requestSecure(bare, { headers, signal, createConnection: () => secured(socket, url, read) }),
-    read,
-  );
+  const socket = await (via ? tunnel(via, url, signal) : dial(url, signal));
+  return answer(requestSecure(bare, { headers, signal, createConnection: () => secured(socket, url) }));
 }
 
 async function dial(url: URL, signal: AbortSignal): Promise<Socket> {
-  const socket = connect({ host: hostOf(url), port: Number(url.port || 443), signal });
+  const socket = connect({ host: hostOf(url), port: Number(url.port || 443), signal, lookup });
   await once(socket, 'connect');
   return socket;
 }
 
-/** Starts TLS on a connection. Reports TLS overhead to `read`, because a server can keep a handshake going forever. */
-function secured(socket: Socket, url: URL, read: (bytes: number) => void): Socket {
-  const secure = connectSecure({
+/** Starts TLS on a connection. */
+function secured(socket: Socket, url: URL): Socket {
+  return connectSecure({
     ...ALGORITHMS,
     ...VERIFIED,
     socket,
     host: hostOf(url),
     servername: serverNameOf(url.hostname),
+    checkServerIdentity: checkServerName,
   });
-  let told = socket.bytesRead;
-  const meter = setInterval(() => {
-    const used = socket.bytesRead - secure.bytesRead;
-    read(used - told);
-    told = used;
-  }, METER_MS).unref();
-  return secure.once('close', () => clearInterval(meter));
 }
 
 /** Without the brackets of an IPv6 address. */
@@ -127,12 +106,7 @@ function proxyUrl(proxy: string): URL {
 }
 
 /** Asks the proxy for a tunnel to the target (RFC 9110, 9.3.6). */
-function tunnel(
-  proxy: URL,
-  target: URL,
-  signal: AbortSignal,
-  read: (bytes: number) => void,
-): Promise<Socket> {
+function tunnel(proxy: URL, target: URL, signal: AbortSignal): Promise<Socket> {
   const authority = `${target.hostname}:${target.port || '443'}`;
   const request = requestPlain({
     ...proxyOptions(proxy, signal, { host: authority }),
@@ -141,10 +115,7 @@ function tunnel(
   });
   return new Promise((resolve, reject) => {
     request.on('error', reject);
-    const count = (data: Buffer) => read(data.length);
-    request.once('socket', (socket) => socket.on('data', count));
     request.once('connect', (response, socket) => {
-      socket.off('data', count);
       if (response.statusCode === 200) {
         // Node considers the request finished, so its signal no longer controls the socket.
         const end = () => void socket.destroy();
@@ -168,6 +139,7 @@ function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, s
     agent: false,
     headers: { ...headers, ...loginHeader('proxy-authorization', proxy) },
     signal,
+    lookup,
   };
 }
 
@@ -178,10 +150,8 @@ function loginHeader(name: string, { username, password }: URL): Record<string, 
   return login === ':' ? {} : { [name]: `Basic ${Buffer.from(login).toString('base64')}` };
 }
 
-function answer(request: ClientRequest, read: (bytes: number) => void): Promise<IncomingMessage> {
+function answer(request: ClientRequest): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    refuseBusywork(request);
-    request.once('socket', (socket) => socket.on('data', (data: Buffer) => read(data.length)));
     request.once('response', resolve);
     // Without a listener Node drops the connection at status 101, and reports neither an answer nor an error.
     request.once('upgrade', (response, socket) => {

@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
-import { pemHazard } from './base/reasons';
 
 /** The colours of connections, by name; the window defines each for both themes. */
 export const connectionColours = [
@@ -136,8 +135,6 @@ export type PemPart = v.InferOutput<typeof pemPart>;
 const keptPem = v.object({
   parts: v.array(pemPart),
   path: v.string(),
-  /** Why a file without parts was not parsed. */
-  hazard: v.exactOptional(pemHazard),
 });
 export type KeptPem = v.InferOutput<typeof keptPem>;
 /** The largest PEM file that is taken: a bundle of all public CAs has some 220 kB. Characters. */

@@ -1,9 +1,8 @@
 import { Cluster } from '../gen/cluster_pb';
 import { DowngradeRequest_DowngradeAction, Maintenance } from '../gen/maintenance_pb';
 import { isFailure } from '../../base/failure';
-import { shown } from '../../base/large-parts';
 import { pause } from '../../base/live';
-import { MOST_MEMBERS, MOST_TOLD } from '../limits';
+import { MOST_MEMBERS } from '../limits';
 import type { EtcdChannel } from '../links/channel';
 import type { ChannelCallOptions } from '../links/call-options';
 
@@ -18,7 +17,7 @@ export interface NamedMember {
 /**
  * The members as the asked member knows them; a change that has not reached it yet is missing. The member answers
  * from its own state, without a quorum. A member that never started has an empty name. Returns the first hundred
- * members, with the beginning of a long name.
+ * members.
  */
 export async function memberList(
   channel: EtcdChannel,
@@ -26,10 +25,9 @@ export async function memberList(
 ): Promise<readonly NamedMember[]> {
   const answer = await channel.unary(Cluster.method.memberList, { linearizable: false }, options);
   const members = answer.members.slice(0, MOST_MEMBERS);
-  const longest = Math.floor(MOST_TOLD.names / members.length);
   return members.map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({
     ID,
-    name: shown(name, longest),
+    name,
     peerUrls: peerURLs,
     clientUrls: clientURLs,
     isLearner,

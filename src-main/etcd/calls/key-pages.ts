@@ -59,7 +59,7 @@ export async function* keyPages(
   rest.revision ||= (
     await onePage(client, { ...rest, rangeEnd: new Uint8Array() }, FIRST_PAGE, signal)
   ).page.revision;
-  const take = takerOf(client, range, rest);
+  const take = takerOf(client, rest);
   for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
   // A range of one key has no rest.
   if (rest.key !== range.key && !endsBefore(rest.key, range)) return;
@@ -82,7 +82,7 @@ export async function fewKeys(
   signal: AbortSignal,
 ): Promise<KeyPage | null> {
   const rest: Rest = { ...range, revision, count: Infinity };
-  const take = takerOf(client, range, rest);
+  const take = takerOf(client, rest);
   try {
     const { page } = await onePage(client, rest, FEW.keys, signal, FEW.bytes);
     return page.more ? null : take(page, page.count);
@@ -92,15 +92,14 @@ export async function fewKeys(
   }
 }
 
-/** The result checks a page of `range`, and moves `rest` past it. Call this before the first page is asked for. */
-function takerOf(client: EtcdClient, range: KeyRange, rest: Rest) {
+/** Returns a function that takes a page and moves `rest` past it. Call this before the first page is asked for. */
+function takerOf(client: EtcdClient, rest: Rest) {
   const asked = client.lineage.ask();
   function* runsOf(page: RawPage) {
     const newest = yield* page.runs((error) => unreadable(error, client));
     if (newest) client.lineage.saw(asked, newest);
   }
   return (page: RawPage, count: number | null): KeyPage => {
-    if (page.lastKey && !endsBefore(page.lastKey, range)) throw unreadable(new Damaged('other-key'), client);
     rest.count -= page.length;
     if (page.lastKey) rest.key = nextKey(page.lastKey);
     return { revision: rest.revision, count, runs: () => runsOf(page) };
@@ -210,8 +209,6 @@ async function* paged(
       }
       const { page } = answer;
       if (page.count > rest.count) throw unreadable(new Damaged('count'), client);
-      if (page.lastKey && !endsBefore(page.lastKey, asked))
-        throw unreadable(new Damaged('other-key'), client);
       if (page.length > 0) yield page;
       if (isLast && !page.more && rest.count > 0) throw unreadable(new Damaged('count'), client);
       learn(answer);
@@ -247,21 +244,17 @@ export function fewerThan(limit: number): number {
 
 async function onePage(
   client: EtcdClient,
-  { count: left, ...range }: Rest,
+  { key, rangeEnd, revision }: Rest,
   limit: number,
   signal: AbortSignal,
   mostBytes?: number,
 ): Promise<Answer> {
   const startedAt = performance.now();
-  const request = { ...range, limit: BigInt(limit), keysOnly: true };
+  const request = { key, rangeEnd, revision, limit: BigInt(limit), keysOnly: true };
   try {
     const options = { signal, mostBytes, deadlineMs: PAGE_DEADLINE_MS, stretches: isSmallestPage(limit) };
     const answer = await client.call(rawRange, request, options);
-    const page = rawPage(answer, range.key);
-    // Without a revision no listing continues, and no watch follows it.
-    if (page.revision === 0n) throw new Damaged('no-header');
-    if (page.count > left || page.count < page.length) throw new Damaged('count');
-    if (page.more !== page.count > page.length) throw new Damaged('more');
+    const page = rawPage(answer, key);
     return { page, tookMs: performance.now() - startedAt };
   } catch (error) {
     throw error instanceof Damaged ? unreadable(error, client) : error;

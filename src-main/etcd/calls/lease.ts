@@ -1,10 +1,8 @@
 import { Failure } from '../../base/failure';
 import { pause } from '../../base/live';
-import { Damaged } from '../fields';
 import { Lease } from '../gen/lease_pb';
 import { hexId } from '../ids';
 import { linkedAbort } from '../signals';
-import { checkedOutput } from '../links/answer';
 import type { CallOptions } from '../links/call-options';
 import type { EtcdClient } from '../links/client';
 
@@ -21,14 +19,6 @@ export interface LeaseLife {
 /** Far longer than etcd grants. Seconds. */
 const UNCOUNTED_TTL = 9_200_000_000;
 
-const granting = {
-  ...Lease.method.leaseGrant,
-  output: checkedOutput(Lease.method.leaseGrant, ({ ID, TTL }, asked) => {
-    if (TTL < 0n || TTL > UNCOUNTED_TTL) throw new Damaged('ttl');
-    if (ID === 0n || (asked.ID !== 0n && ID !== asked.ID)) throw new Damaged('no-id');
-  }),
-};
-
 /**
  * Grants a lease of `ttl` seconds; etcd extends a very short one. Without `id`, or with 0, etcd chooses the ID.
  * LEASE_EXISTS, LEASE_TTL_TOO_LARGE.
@@ -38,7 +28,7 @@ export async function grantLease(
   { ttl, id = 0n }: { readonly ttl: number; readonly id?: bigint },
   options?: CallOptions,
 ): Promise<{ readonly id: bigint; readonly ttl: number }> {
-  const answer = await client.call(granting, { TTL: BigInt(ttl), ID: id }, options);
+  const answer = await client.call(Lease.method.leaseGrant, { TTL: BigInt(ttl), ID: id }, options);
   return { id: answer.ID, ttl: Number(answer.TTL) };
 }
 
@@ -46,22 +36,6 @@ export async function grantLease(
 export async function revokeLease(client: EtcdClient, id: bigint, options?: CallOptions): Promise<void> {
   await client.call(Lease.method.leaseRevoke, { ID: id }, options);
 }
-
-/** The size limit for an answer without keys, which holds only a few numbers. Many such calls run at once. */
-const TIME_BYTES = 4096;
-
-/** The tag and the length before a key, at most. Bytes. */
-const KEY_FRAMING = 6;
-
-/** LeaseTimeToLive. Callers pace themselves by the keys that they get, so an answer that is large for another reason is damaged. */
-const checkedTimeToLive = {
-  ...Lease.method.leaseTimeToLive,
-  output: checkedOutput(Lease.method.leaseTimeToLive, ({ grantedTTL, keys }, _, bytes) => {
-    if (grantedTTL < 0n || grantedTTL > UNCOUNTED_TTL) throw new Damaged('ttl');
-    if (bytes > keys.reduce((sum, { length }) => sum + length + KEY_FRAMING, TIME_BYTES))
-      throw new Damaged('too-many-fields');
-  }),
-};
 
 /**
  * The remaining time of a lease, and its keys if asked for. Any member forwards the question to the leader, which
@@ -73,8 +47,7 @@ export async function leaseTimeToLive(
   id: bigint,
   { keys = false, ...options }: CallOptions & { readonly keys?: boolean } = {},
 ): Promise<LeaseLife> {
-  const limit = keys ? {} : { mostBytes: TIME_BYTES };
-  const answer = await client.call(checkedTimeToLive, { ID: id, keys }, { ...limit, ...options });
+  const answer = await client.call(Lease.method.leaseTimeToLive, { ID: id, keys }, options);
   const [ttl, grantedTtl] = [Number(answer.TTL), Number(answer.grantedTTL)];
   // etcd also reports a negative time for an overdue lease, but together with its granted TTL.
   if (ttl < 0 && grantedTtl === 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
@@ -89,20 +62,17 @@ export async function listLeases(client: EtcdClient, options?: CallOptions): Pro
   return answer.leases.map(({ ID }) => ID);
 }
 
-const renewing = {
-  ...Lease.method.leaseKeepAlive,
-  output: checkedOutput(Lease.method.leaseKeepAlive, ({ TTL }) => {
-    if (TTL > UNCOUNTED_TTL) throw new Damaged('ttl');
-  }),
-};
-
 /** Renews a lease once and returns its new TTL in seconds. LEASE_NOT_FOUND when it has expired. */
 export async function keepAliveOnce(
   client: EtcdClient,
   id: bigint,
   options: CallOptions = {},
 ): Promise<number> {
-  const answer = await client.exchange(renewing, { ID: id }, { ...options, subject: { lease: hexId(id) } });
+  const answer = await client.exchange(
+    Lease.method.leaseKeepAlive,
+    { ID: id },
+    { ...options, subject: { lease: hexId(id) } },
+  );
   const ttl = Number(answer.TTL);
   if (ttl <= 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
   return ttl;

@@ -2,13 +2,11 @@ import type { DescMethodUnary } from '@bufbuild/protobuf';
 import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { KeyRun } from '../../base/memory/key-run';
 import { Damaged, Fields } from '../fields';
-import type { ResponseHeader } from '../gen/header_pb';
 import type { RangeRequest, RangeRequestSchema } from '../gen/kv_pb';
 import { KV } from '../gen/kv_pb';
 import { MOST_OTHER_FIELDS } from '../limits';
 import { decodedHeader, rawOutput } from '../links/answer';
 import type { Landmark } from '../links/lineage';
-import { checkHeader } from './kv-answers';
 
 /**
  * Range with an undecoded answer, which `rawPage` reads key by key. Decoding 100,000 keys to messages blocks the
@@ -141,15 +139,13 @@ function keyField(fields: Fields): Fields {
 }
 
 /**
- * Throws unless the answer can be walked through and is one that etcd gives: more to come only when it has as many keys
- * as were asked for. The keys themselves are checked as they are read, since checking 500,000 of them would block the
- * event loop for a tenth of a second.
+ * Throws Damaged unless the answer can be walked through and lets a listing advance: it may promise more keys only when it is
+ * full. The keys are checked as they are read, because checking 500,000 here would block the event loop for a tenth of a second.
  */
 export function checkPage(bytes: Uint8Array, { limit }: Pick<RangeRequest, 'limit'>): void {
   const fields = new Fields(bytes, 0, bytes.length);
   const most = limit > 0n ? Number(limit) : MOST_UNASKED;
   let [length, others, more] = [0, 0, false];
-  let header: ResponseHeader | undefined;
   while (fields.next()) {
     const { no, start, end, value, hasLength } = fields;
     if (no !== KVS && ++others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
@@ -157,9 +153,8 @@ export function checkPage(bytes: Uint8Array, { limit }: Pick<RangeRequest, 'limi
     if (no === COUNT && !Number.isSafeInteger(value)) throw new Damaged('count');
     if (no !== HEADER && no !== KVS) continue;
     if (!hasLength) throw new Damaged('no-message');
-    if (no === HEADER) header = decodedHeader(bytes.subarray(start, end));
+    if (no === HEADER) decodedHeader(bytes.subarray(start, end));
     else if (++length > most) throw new Damaged('too-many-fields');
   }
-  if (header) checkHeader(header);
   if (more && length < limit) throw new Damaged('more');
 }

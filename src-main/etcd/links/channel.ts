@@ -15,7 +15,6 @@ import type { Disposable } from '../../base/lifecycle';
 import { ChannelUser } from '../auth/channel-user';
 import { noTokens, type Tokens } from '../auth/token';
 import { callFailure, isNotPermitted } from '../failures';
-import { Damaged } from '../fields';
 import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import { Patience, type Traffic } from '../patience';
@@ -26,7 +25,7 @@ import { withCertificateUser } from '../tls/certificate-user';
 import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
 import { failUnsent, showsLife } from '../verdict';
-import { checkedOutput, checkOf } from './answer';
+import { checkOf } from './answer';
 import type { ChannelCallOptions, OpenOptions } from './call-options';
 import { Leaderless } from './dials/leaderless';
 import { Lineage } from './lineage';
@@ -55,15 +54,6 @@ export interface EtcdChannelOptions {
 const DEFAULT_DEADLINE_MS = 5000;
 /** After a burst of lost connections, calls wait a moment before each dial, and then share it. */
 const LOSSES = { burst: 10, everyMs: 250 };
-
-/** A token goes into a header of each call: it is a text of ASCII, and short. etcd's own have up to a kilobyte. */
-const TOKEN = /^[!-~]{1,16384}$/;
-const authenticate = {
-  ...Auth.method.authenticate,
-  output: checkedOutput(Auth.method.authenticate, ({ token }) => {
-    if (!TOKEN.test(token)) throw new Damaged('token');
-  }),
-};
 
 /**
  * Calls to one etcd endpoint, and to that member only. Dials at the first call and again after a lost connection.
@@ -112,7 +102,7 @@ export class EtcdChannel implements Disposable {
     this.#security = security;
     this.#route = route;
     this.user = new ChannelUser(this, tokens, (request, options) =>
-      this.#told(authenticate, request, options, null),
+      this.#told(Auth.method.authenticate, request, options, null),
     );
     this.lineage = lineage;
     this.#wire.onLost(() => {

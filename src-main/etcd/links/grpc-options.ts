@@ -1,6 +1,5 @@
-import type { ChannelCredentials, ClientOptions } from '@grpc/grpc-js';
+import type { ClientOptions } from '@grpc/grpc-js';
 import { ANSWER_MIB } from '../limits';
-import { serverNameOf } from '../tls/server-name';
 
 /** Longer than any dial takes; gRPC adds to it, and timers end at 25 days. Milliseconds. */
 const NEVER_MS = 24 * 3_600_000;
@@ -26,15 +25,3 @@ export const grpcOptions: ClientOptions = {
   'grpc.enable_http_proxy': 0,
   'grpc.enable_channelz': 0,
 };
-
-/** gRPC sends even an IP address as the TLS server name, and has no option to turn that off. */
-export function withValidServerName(secure: ChannelCredentials): ChannelCredentials {
-  const create = secure._createSecureConnector.bind(secure);
-  secure._createSecureConnector = (...to) => {
-    const connector = create(...to);
-    const options = Reflect.get(connector, 'connectionOptions') as { servername: string };
-    options.servername = serverNameOf(options.servername);
-    return connector;
-  };
-  return secure;
-}

@@ -7,8 +7,6 @@ import { exchange } from './exchange';
 const EMPTY_RANGE = { key: Uint8Array.of(1), rangeEnd: Uint8Array.of(1) };
 /** On a link without delay. Milliseconds. */
 const DEADLINE_MS = 1000;
-/** A refusal has about 100 bytes. */
-const MOST_BYTES = 4096;
 
 /**
  * Tells the lineage who answers at an endpoint that hides its status. It asks to watch an empty range: etcd refuses that to
@@ -22,7 +20,7 @@ export async function identify(channel: EtcdChannel, { stretches = false } = {})
     channel,
     Watch.method.watch,
     { requestUnion: { case: 'createRequest', value: EMPTY_RANGE } },
-    { anonymous: true, stretches, mostBytes: MOST_BYTES, deadlineMs: patience.answerMs(DEADLINE_MS) },
+    { anonymous: true, stretches, deadlineMs: patience.answerMs(DEADLINE_MS) },
   ).then(({ header }) => {
     if (header?.clusterId) lineage.sights.note(endpoint, order, header, null);
     return header?.memberId ?? 0n;

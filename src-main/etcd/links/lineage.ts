@@ -10,7 +10,6 @@ import { type ResponseHeader, ResponseHeaderSchema } from '../gen/header_pb';
 import { KV, RangeRequestSchema } from '../gen/kv_pb';
 import { StatusResponseSchema } from '../gen/maintenance_pb';
 import type { KeyValue } from '../gen/mvcc_pb';
-import { COUNT_LIMIT } from '../limits';
 import type { Meant } from '../meant';
 import { RevisionTimes } from '../revision-times';
 import { rpcPath } from '../rpcs';
@@ -199,7 +198,7 @@ export class Lineage {
 
   /** A watch outlives a change of the endpoints, and must not go on in another cluster as if nothing had happened. */
   #compareWithFormer({ clusterId, revision: to }: ResponseHeader, isProof: boolean): void {
-    if (!this.#former || to <= 0n || to >= COUNT_LIMIT) return;
+    if (!this.#former || to <= 0n) return;
     const isOther = this.#former.isLeft || this.#former.clusterId !== clusterId;
     const from = this.#former.proven;
     if (!isOther && !isProof) return;
@@ -275,7 +274,7 @@ export class Lineage {
 
   /** An endpoint tells a revision; 0 is what answers have that tell none. */
   #claimed(endpoint: string, { order }: Asked, { memberId, revision }: ResponseHeader): void {
-    if (revision <= 0n || revision >= COUNT_LIMIT) return;
+    if (revision <= 0n) return;
     const last = this.#claims.get(endpoint);
     // Behind a proxy the members answer in turn, and one that lags must not lower what another has reported.
     if (last && revision < last.revision && (order < last.order || memberId !== last.memberId)) return;

@@ -33,30 +33,27 @@ import { TxnRequestSchema } from '../gen/kv_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import { rpcPath, writes } from '../rpcs';
 import type { Security } from '../tls/security';
+import { checkServerName } from '../tls/server-name';
 import { answerOf } from './answer';
-import { boundAnswers, MOST_BYTES } from './bounded-answers';
 import { detourTo } from './detour';
-import { grpcOptions, withValidServerName } from './grpc-options';
-import { closeRefusedTunnels, DIAL_MS, freeFailedDials, limitDials } from './dials/limited-dials';
-import { joinFrames } from './frames';
+import { grpcOptions } from './grpc-options';
+import {
+  CLOSING_MS,
+  DIAL_MS,
+  MOST_BYTES,
+  ON_DATA,
+  ON_SESSION,
+  patchGrpc,
+  withValidServerName,
+} from './grpc-patches';
 import { FailedDials } from './dials/failed-dials';
 import { replacementFor } from './dials/hung';
 import { standingBy } from './dials/leaderless';
-import { shareLookups } from './dials/lookups';
-import { ENDPOINT, meterConnections } from './http2/metering';
-import { CLOSING_MS, ON_DATA, ON_SESSION, prepareSessions } from './http2/sessions';
 import { type Patience, STRETCHED_MS, type Traffic } from '../patience';
 
 const { CONNECTING, IDLE, READY, TRANSIENT_FAILURE } = connectivityState;
-joinFrames();
-boundAnswers();
-prepareSessions();
-limitDials();
-shareLookups();
-freeFailedDials();
-meterConnections();
-closeRefusedTunnels();
-// A server could make gRPC flood stderr. Failed calls report their own errors.
+patchGrpc();
+// Failed calls report their own errors, so gRPC need not print them.
 if (!process.env['GRPC_VERBOSITY']) setLogVerbosity(logVerbosity.NONE);
 
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
@@ -269,7 +266,7 @@ export class Wire implements Disposable {
     this.#closed = true;
     this.#lost.clear();
     this.#client.close();
-    // gRPC waits for each stream to end, and one that its server has broken never does.
+    // gRPC waits for each stream to end, which never happens while the server hangs.
     for (const session of this.#unclosed) setTimeout(() => session.destroy(), CLOSING_MS).unref();
   }
 
@@ -303,7 +300,6 @@ export class Wire implements Disposable {
     const tls = tlsTo(this.#dial, security);
     const options = {
       ...grpcOptions,
-      [ENDPOINT]: this.#endpoint,
       'grpc.keepalive_timeout_ms': pingMs,
       [DIAL_MS]: dialMs,
       [ON_DATA]: (bytes: number) => {
@@ -371,7 +367,7 @@ function tried<T>(decode: (bytes: Buffer) => T, bytes: Buffer): T | ServiceError
 
 function wayTo(dial: DialTarget, route: Route): { target: string; options: ClientOptions } {
   if (route.kind === 'detour') return detourTo(dial, route.placeOf);
-  return { target: dial.target, options: route.proxy === 'system' ? { 'grpc.enable_http_proxy': 1 } : {} };
+  return { target: dial.target, options: {} };
 }
 
 function tlsTo(dial: DialTarget, security: Security) {
@@ -379,7 +375,10 @@ function tlsTo(dial: DialTarget, security: Security) {
   const { context, serverName, skipVerify } = security.attempt();
   return {
     credentials: withValidServerName(
-      credentials.createFromSecureContext(context, { rejectUnauthorized: !skipVerify }),
+      credentials.createFromSecureContext(context, {
+        rejectUnauthorized: !skipVerify,
+        checkServerIdentity: checkServerName,
+      }),
     ),
     options: serverName === null ? {} : { 'grpc.ssl_target_name_override': serverName },
   };

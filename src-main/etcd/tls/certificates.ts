@@ -5,8 +5,6 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
-import { hazardIn } from './hazards';
-import { checkKey, usableKeyIn } from './private-key';
 
 /** Paths of PEM files; null for an unused one. */
 export interface CertificateFiles {
@@ -35,7 +33,7 @@ export function readCertificates(files: CertificateFiles): SecureContextOptions 
     throw new Failure('CERTIFICATE_UNREADABLE', { part, path: '', reason: { kind: 'not-chosen' } });
   }
   const cert = readPem('certificate', certificate, checkAll, (pem) => ({ cert: pem }));
-  const secret = usableKeyIn(readPem('key', key, checkKey, (pem) => ({ key: usableKeyIn(pem) })));
+  const secret = readPem('key', key, createPrivateKey, (pem) => ({ key: pem }));
   if (!certificateIn(cert).checkPrivateKey(createPrivateKey(secret)))
     throw new Failure('CERTIFICATE_KEY_MISMATCH', { certificate, key });
   return { ...ca, cert, key: secret };
@@ -66,8 +64,6 @@ function readPem(
   } catch (error) {
     throw refuse(fileProblem(error), error);
   }
-  const hazard = hazardIn(pem);
-  if (hazard) throw refuse({ kind: hazard });
   try {
     check(pem);
   } catch (error) {

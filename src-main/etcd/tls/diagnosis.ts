@@ -6,10 +6,9 @@ import type { OtherServer } from '@shared/contract/base/reasons';
 import { errorText } from '../../base/failure';
 import { dialTarget } from '../endpoint';
 import { shown } from '../../base/large-parts';
+import { lookup } from '../links/dials/lookups';
 import { type Place, placeFor, type Route } from '../route';
-import { connectMetered, isAvoided } from '../waste';
-import { refuseRenegotiation } from './renegotiation';
-import { serverNameOf } from './server-name';
+import { checkServerName, serverNameOf } from './server-name';
 
 /** The TLS settings to try a connection with. */
 export interface TlsAttempt {
@@ -74,7 +73,6 @@ export async function diagnose(
 ): Promise<FailureValue | null> {
   const target = dialTarget(endpoint);
   const place = await placeFor(route, target);
-  if (!place || isAvoided(endpoint)) return null;
   const plain = () => tryPlain(place, tryMs);
   const secure = () => trySecure(place, endpoint, attempt, tryMs);
   return target.tls
@@ -173,7 +171,7 @@ function kindOf(bytes: Buffer): OtherServer {
 }
 
 function tryPlain({ host, port }: Place, tryMs: number): Promise<Outcome> {
-  const socket = net.connect({ host, port });
+  const socket = net.connect({ host, port, lookup });
   socket.once('connect', () => socket.write(PREFACE));
   return outcomeOf(socket, tryMs);
 }
@@ -181,23 +179,21 @@ function tryPlain({ host, port }: Place, tryMs: number): Promise<Outcome> {
 function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
   const { context, serverName, skipVerify } = attempt;
   const name = serverName ?? dialTarget(endpoint).host;
-  const socket = connectMetered(endpoint, place, {
+  const socket = tls.connect({
+    ...place,
+    lookup,
     servername: serverNameOf(name),
     secureContext: context,
     ALPNProtocols: ['h2'],
     // Checked below, so that the reason can be reported.
     rejectUnauthorized: false,
-    checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
+    checkServerIdentity: (_, certificate) => checkServerName(name, certificate),
   });
-  socket.once('secureConnect', () => {
-    refuseRenegotiation(socket);
-    socket.write(PREFACE);
-  });
+  socket.once('secureConnect', () => socket.write(PREFACE));
   return outcomeOf(socket, tryMs, (settle) =>
     socket.once('secureConnect', () => {
       const problem: unknown = socket.authorizationError;
       if (skipVerify || !problem) return;
-      // Reading the names costs memory for good (see `limitPeerCertificates`), and only this problem needs them.
       const names = problem === OTHER_NAME ? (socket.getPeerCertificate().subjectaltname ?? '') : '';
       settle({
         kind: 'untrusted',

@@ -6,7 +6,7 @@ import { Failure, isFailure } from '../../base/failure';
 import type { Route } from '../route';
 import { type CertificateFiles, commonName, readCertificates, systemCas } from './certificates';
 import { diagnose, type TlsAttempt } from './diagnosis';
-import { ALGORITHMS } from './hardening';
+import { ALGORITHMS } from './algorithms';
 
 /** How endpoints prove their identity, and how we prove ours. Shared by all channels of a connection. */
 export interface Security {

@@ -47,7 +47,7 @@ export function* handOut(
       if (client.disposed) return;
       const revision = event.kv?.modRevision ?? 0n;
       if (revision < from) continue;
-      // `ownEnd` can widen the range, and a server can send any key.
+      // `ownEnd` can widen the range.
       if (event.kv && !isWithin(event.kv.key, key, rangeEnd)) continue;
       // The event's own revision may have begun in this batch.
       if (batch.length === BATCH_EVENTS || bytes > BATCH_BYTES) {

@@ -1,7 +1,7 @@
 import { Allowance } from '../../base/allowance';
 import { pause } from '../../base/live';
 import { fromOwnStore } from '../calls/kv';
-import { kvCalls } from '../calls/kv-answers';
+import { KV } from '../gen/kv_pb';
 import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
 import { checkLandmarks, smallRead } from './watch-start';
@@ -82,7 +82,7 @@ export class ProxyHistory {
     const request = { key: this.key, keysOnly: true, ...fromOwnStore() };
     const [failure, now] = await Promise.all([
       checkLandmarks(client, link, signal),
-      link.channel.unary(kvCalls.range, request, smallRead(client, signal)).catch(() => null),
+      link.channel.unary(KV.method.range, request, smallRead(client, signal)).catch(() => null),
     ]);
     if (failure) return false;
     this.#checked = { epoch: client.lineage.epoch, upTo: now?.header?.revision ?? client.lineage.newest };

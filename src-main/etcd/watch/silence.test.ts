@@ -5,13 +5,15 @@ import { STRETCHED_MS } from '../patience';
 import { Silence } from './silence';
 
 it.each([
-  [0, STRETCHED_MS],
-  [1, 2 * STRETCHED_MS],
-])('after %i stalls, a watch that is behind ends in %i ms although bytes keep arriving', (count, limitMs) => {
+  [0, 15_000, 'nothing arrives'],
+  [0, STRETCHED_MS, 'bytes keep arriving'],
+  [1, 2 * STRETCHED_MS, 'bytes keep arriving'],
+])('after %i stalls, a watch that is behind ends in %i ms while %s', (count, limitMs, traffic) => {
   vi.useFakeTimers();
   const link = new EndpointLink(new EtcdChannel('http://127.0.0.1:1'), Date.now, vi.fn());
   vi.spyOn(link, 'probe').mockResolvedValue(true);
-  vi.spyOn(link.channel, 'whenIdle').mockReturnValue({ dispose: vi.fn() });
+  if (traffic === 'bytes keep arriving')
+    vi.spyOn(link.channel, 'whenIdle').mockReturnValue({ dispose: vi.fn() });
   const end = vi.fn();
   const silence = new Silence({
     link,

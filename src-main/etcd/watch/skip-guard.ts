@@ -1,7 +1,7 @@
 import { hidesCompactions } from '@shared/etcd/known-bugs';
 import { isFailure } from '../../base/failure';
 import { fromOwnStore } from '../calls/kv';
-import { kvCalls } from '../calls/kv-answers';
+import { KV } from '../gen/kv_pb';
 import type { EndpointLink } from '../links/endpoint-link';
 import type { WatchAnswer } from './watch-response';
 
@@ -42,7 +42,7 @@ export class SkipGuard {
     const options = { signal, deadlineMs: link.patience.answerMs(READ_MS), stretches: true };
     this.#run = 0;
     try {
-      const { header } = await link.channel.unary(kvCalls.range, request, options);
+      const { header } = await link.channel.unary(KV.method.range, request, options);
       this.#provenAt = header?.revision ?? 0n;
       return true;
     } catch (error) {

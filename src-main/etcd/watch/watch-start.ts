@@ -8,7 +8,7 @@ import type { EtcdClient } from '../links/client';
 import type { EndpointLink } from '../links/endpoint-link';
 import { verdictOf } from '../verdict';
 import { fromOwnStore, range } from '../calls/kv';
-import { kvCalls } from '../calls/kv-answers';
+import { KV } from '../gen/kv_pb';
 import { isOverLimit } from '../calls/value-pages';
 
 /** The start of a watch at a member. */
@@ -81,7 +81,7 @@ export async function checkLandmarks(
   const checks = landmarks.map(async (landmark) => {
     const { kind, key, value, modRevision: revision } = landmark;
     const read = (keysOnly: boolean, at = revision) =>
-      link.channel.unary(kvCalls.range, { key, revision: at, keysOnly, ...fromOwnStore() }, options);
+      link.channel.unary(KV.method.range, { key, revision: at, keysOnly, ...fromOwnStore() }, options);
     const answer = await read(!value)
       .catch((error: unknown) => {
         // No landmark has such a long value. A read of the key alone gets the header that `lacks` needs.

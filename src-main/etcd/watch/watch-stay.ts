@@ -1,10 +1,9 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { create } from '@bufbuild/protobuf';
 import { promisesEarly } from '@shared/etcd/known-bugs';
-import { Allowance } from '../../base/allowance';
 import { Failure, isFailure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
-import { type Live, pause } from '../../base/live';
+import type { Live } from '../../base/live';
 import { atOnceOrInSlices } from '../../base/pace/slices';
 import { Damaged } from '../fields';
 import type { WatchRequestSchema } from '../gen/watch_pb';
@@ -20,14 +19,7 @@ import { Silence, type Stalls } from './silence';
 import { SkipGuard } from './skip-guard';
 import { type SoleMember, untilStalled } from './sole-member';
 import { UnfinishedRevision } from './unfinished-revision';
-import { WatchOrder } from './watch-order';
 import { readResponse, type WatchAnswer, watchCall } from './watch-response';
-
-/**
- * How many responses without new events are read at once, and the pause before each further one, in milliseconds. etcd sends few of
- * them, but an endless flood would take a whole core.
- */
-const [IDLE_AT_ONCE, IDLE_EVERY_MS] = [100, 10];
 
 export interface Stay extends SoleMember {
   readonly link: EndpointLink;
@@ -69,9 +61,7 @@ export async function watchAt({
   signal.addEventListener('abort', stop);
   store.defer(() => signal.removeEventListener('abort', stop));
   store.add(health.onChange(() => endIfDown(link, end)));
-  const order = new WatchOrder(stay.lineage);
   const unfinished = store.add(new UnfinishedRevision(stay.lineage));
-  const idle = new Allowance(IDLE_AT_ONCE, IDLE_EVERY_MS);
   const guard = new SkipGuard(link, request.key ?? new Uint8Array(0));
   try {
     function* taken(bytes: Uint8Array): Generator<unknown, void> {
@@ -83,10 +73,8 @@ export async function watchAt({
       }
       const response = yield* read(bytes);
       const next = covered() + 1n;
-      const isIdle = !(response instanceof Damaged) && (response.events?.last ?? -1n) < next;
       if (response instanceof Damaged) stream.fail(response);
-      else if (!stay.lineage.accepts(link.endpoint, response) || !order.allows(response))
-        giveUp(unreadable(link));
+      else if (!stay.lineage.accepts(link.endpoint, response)) giveUp(fromOtherCluster(link));
       else if (!unfinished.hasRoom(response)) giveUp(tooLarge(link));
       else if (isRefusal(response, request.startRevision ?? 0n)) stream.fail(refusal(response));
       // Only a new stream reports the compaction.
@@ -96,8 +84,6 @@ export async function watchAt({
       else lag.heard(response.created ? 0n : response.revision, isSurePromise(response, link));
       unfinished.taken();
       silence.heard();
-      const restMs = isIdle ? idle.spend() : 0;
-      if (restMs > 0) yield pause(restMs, signal);
     }
     function giveUp(failure: Failure | null): void {
       void stream.dispose();
@@ -177,8 +163,8 @@ export function isSurePromise({ isRequested }: WatchAnswer, { version }: Endpoin
   return !isRequested || !promisesEarly(version);
 }
 
-function unreadable({ endpoint }: EndpointLink): Failure {
-  return new Failure('ANSWER_UNREADABLE', { endpoint, action: 'Watch', reason: { kind: 'revision' } });
+function fromOtherCluster({ endpoint }: EndpointLink): Failure {
+  return new Failure('ANSWER_UNREADABLE', { endpoint, action: 'Watch', reason: { kind: 'other-cluster' } });
 }
 
 function tooLarge({ endpoint }: EndpointLink): Failure {

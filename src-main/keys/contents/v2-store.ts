@@ -1,16 +1,14 @@
 import { setMaxListeners } from 'node:events';
 import * as http from 'node:http';
+import { connect, type ConnectionOptions } from 'node:tls';
 import { dialTarget } from '../../etcd/endpoint';
 import type { Access } from '../../etcd/links/credentials';
-import { refuseBusywork } from '../../etcd/tls/renegotiation';
+import { lookup } from '../../etcd/links/dials/lookups';
 import { openSecurity, type Security } from '../../etcd/tls/security';
-import { serverNameOf } from '../../etcd/tls/server-name';
-import { connectMetered, isAvoided } from '../../etcd/waste';
+import { checkServerName, serverNameOf } from '../../etcd/tls/server-name';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
 const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
-/** Node skips any number of blank lines before an answer, and of zeros before a chunk. */
-const MOST_RAW_BYTES = 2 ** 20;
 
 /**
  * Whether an endpoint serves the v2 API and has keys in it. Sends no password; an endpoint that fails, or takes longer than
@@ -21,11 +19,12 @@ export async function hasV2Keys(
   limitMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const asked = endpoints.filter((endpoint) => !isAvoided(endpoint));
   // One for all endpoints: parsing the system's CAs blocks for about 150 ms.
   const security = openSecurity(tls ?? undefined);
   setMaxListeners(0, signal);
-  const starts = await Promise.all(asked.map((endpoint) => startOfRoot(endpoint, security, limitMs, signal)));
+  const starts = await Promise.all(
+    endpoints.map((endpoint) => startOfRoot(endpoint, security, limitMs, signal)),
+  );
   return starts.some((start) => start.startsWith(WITH_CHILDREN));
 }
 
@@ -36,15 +35,9 @@ function startOfRoot(
   signal: AbortSignal,
 ): Promise<string> {
   const { host, port, tls: isSecure } = dialTarget(endpoint);
-  const options = { host, port, path: '/v2/keys', signal };
-  const createConnection = () => connectMetered(endpoint, { host, port }, tlsOptions(security, host));
+  const options = { host, port, path: '/v2/keys', signal, lookup };
+  const createConnection = () => connect({ host, port, lookup, ...tlsOptions(security, host) });
   const request = http.get(isSecure ? { ...options, createConnection } : { ...options, agent: false });
-  refuseBusywork(request);
-  request.once('socket', (socket) =>
-    socket.on('data', () => {
-      if (socket.bytesRead > MOST_RAW_BYTES) request.destroy();
-    }),
-  );
   const deadline = setTimeout(() => request.destroy(), limitMs);
   let start = '';
   request.on('response', (answer) =>
@@ -58,12 +51,12 @@ function startOfRoot(
   }).finally(() => clearTimeout(deadline));
 }
 
-function tlsOptions(security: Security, host: string) {
+function tlsOptions(security: Security, host: string): ConnectionOptions {
   const { context, serverName, skipVerify } = security.attempt();
   return {
     secureContext: context,
     rejectUnauthorized: !skipVerify,
-    host: serverName ?? host,
+    checkServerIdentity: (_, certificate) => checkServerName(serverName ?? host, certificate),
     servername: serverNameOf(serverName ?? host),
   };
 }

@@ -1,4 +1,3 @@
-import { bytesEqual } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure, isFailure } from '../../base/failure';
 import { isTooLarge } from '../../etcd/calls/key-pages';
@@ -58,8 +57,6 @@ export async function* scan(
   for (const whole of ranges) {
     const end = endOf(whole);
     let key: Uint8Array | null = whole.key.length > 0 ? whole.key : allKeys.key;
-    /** The keys that the last page has left of its range. */
-    let left: { readonly rangeEnd: Uint8Array; readonly count: bigint } | null = null;
     while (key) {
       signal.throwIfAborted();
       const stop: Uint8Array | null = before(end, index?.at(index.rank(key) + limit));
@@ -78,12 +75,10 @@ export async function* scan(
       meant ??= client.lineage.present;
       if (client.lineage.hasLeft(meant))
         throw new Failure('OTHER_CLUSTER', { endpoint: client.endpoints.join(', '), action: 'Range' });
-      const most: bigint = left && bytesEqual(left.rangeEnd, rangeEnd) ? left.count : page.count;
-      left = { rangeEnd, count: most - BigInt(page.kvs.length) };
       read += page.kvs.length;
       // Keys that are deleted meanwhile leave the index, but not the scan.
       known = Math.max(known, index?.size ?? 0);
-      if (left.count < 0n || read > (count ?? known + MOST_UNKNOWN)) throw miscounted(client);
+      if (read > (count ?? known + MOST_UNKNOWN)) throw miscounted(client);
       revision ||= page.header?.revision ?? 0n;
       const last: KeyValue | undefined = page.kvs.at(-1);
       key = page.more && last ? nextKey(last.key) : stop;

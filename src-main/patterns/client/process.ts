@@ -1,7 +1,6 @@
 import { readSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { revokeLease } from '../../etcd/calls/lease';
-import { lowerAnswerLimit } from '../../etcd/links/bounded-answers';
 import { type Access, openCredentials } from '../../etcd/links/credentials';
 import { app } from './app';
 import { consumer, instance } from './discovery';
@@ -15,9 +14,6 @@ import { Self } from './self';
 const roles = { instance, consumer, app, candidate, worker };
 /** A clean stop waits so long for etcd. Milliseconds. */
 const GOODBYE_MS = 2000;
-
-// A site has 1 MiB at most.
-lowerAnswerLimit(8);
 
 process.on('disconnect', () => process.exit());
 process.once('message', (order: ClientOrder) => {

@@ -232,14 +232,6 @@ describe('the dialog of a connection', () => {
     expect(field('Endpoints').element.value).toBe('');
   });
 
-  it('says why a dropped certificate is refused', async () => {
-    fakeEngine.connections.keepPem.mockResolvedValue({ parts: [], path: '', hazard: 'explicit-curve' });
-    const { wrapper } = show(null);
-    const files = [new File(['-----BEGIN CERTIFICATE-----'], 'x.pem')];
-    await wrapper.get('form').trigger('drop', { dataTransfer: { files, getData: () => '' } });
-    await vi.waitFor(() => expect(wrapper.text()).toMatch(/x\.pem cannot be used: .*elliptic curve/));
-  });
-
   it('shows a mistake beside its field once the user leaves it, and saves nothing', async () => {
     const { wrapper, field, alerts } = show(null);
     await field('Endpoints').setValue('etcd-1');

@@ -103,7 +103,6 @@ export default {
     unknown: '{name} does not describe a connection.',
     many: 'Drop at most {n} files at a time. None of these was read.',
     large: '{name} is too large for a description of a connection.',
-    refused: '{name} cannot be used: {reason}.',
     noPem: '{name} contains neither a certificate nor a private key.',
     kept: '{name} is used as {what}. Quorate keeps a copy in its data folder, so drop the file again when it is renewed.',
   },

@@ -33,8 +33,6 @@ export const connectionReason = v.variant('kind', [
   v.object({ kind: v.literal('host-not-found') }),
   /** A name server did not answer. */
   v.object({ kind: v.literal('host-not-found-now') }),
-  /** The server kept the engine busy without answering, so it is not dialled for a minute. */
-  v.object({ kind: v.literal('wasteful') }),
   /** The server ended the call. */
   v.object({ kind: v.literal('ended') }),
   /** Milliseconds. */
@@ -133,28 +131,16 @@ export const damages = [
   'no-message',
   'no-key',
   'no-id',
-  'no-header',
-  /** More than any etcd sends. */
   'too-many-fields',
-  'too-much-text',
   'too-large',
-  /** A key that was not asked for. */
-  'other-key',
-  /** A transaction's answer does not have one response for each of its operations. */
-  'responses',
   'count',
-  'ttl',
   'order',
-  /** A revision is above what the member has, or below one that came before it. */
+  /** A key has a revision or a version that is negative or far too large. */
   'revision',
-  /** It says that there is more before the limit that was asked for, or against its own count. */
+  /** A watch got a response from another cluster. */
+  'other-cluster',
+  /** It promises more keys, but the listing does not advance. */
   'more',
-  /** Guarded transactions keep failing, although the keys that it lists satisfy the guards. */
-  'refusals',
-  /** A token that is no text that a call can carry. */
-  'token',
-  /** It is compressed, which nobody asked for. */
-  'packing',
   /** The call ended well, and without an answer. */
   'empty',
 ] as const;
@@ -173,10 +159,6 @@ export const packageReason = v.variant('kind', [
 ]);
 export type PackageReason = v.InferOutput<typeof packageReason>;
 
-/** Why a PEM text is not even parsed. Each is a `pemReason`, too. */
-export const pemHazard = v.picklist(['explicit-curve', 'distribution-points', 'encrypted', 'oversized']);
-export type PemHazard = v.InferOutput<typeof pemHazard>;
-
 /** Why a PEM file of TLS is not taken. */
 export const pemReason = v.variant('kind', [
   v.object({ kind: v.literal('not-chosen') }),
@@ -189,9 +171,6 @@ export const pemReason = v.variant('kind', [
   v.object({ kind: v.literal('partly') }),
   v.object({ kind: v.literal('no-key') }),
   v.object({ kind: v.literal('no-certificate') }),
-  v.object({ kind: v.literal('explicit-curve') }),
-  v.object({ kind: v.literal('distribution-points') }),
-  v.object({ kind: v.literal('oversized') }),
   /** TLS refuses it, for what the TLS library says. */
   v.object({ kind: v.literal('tls'), detail: v.string() }),
   said,

@@ -1,11 +1,10 @@
 import type { ClientDuplexStream } from '@grpc/grpc-js';
 import { Duplex } from 'node:stream';
-import { expect, it } from 'vitest';
-import { longestTurn } from '../../support/blocks';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { type WatchRequest, WatchRequestSchema } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdStream } from '../../../src-main/etcd/links/stream';
 
-const MESSAGES = 1_000_000;
+const MESSAGES = 100;
 
 /** A call whose server sends so many messages without a pause between them. */
 function flood(): Duplex {
@@ -18,20 +17,22 @@ function flood(): Duplex {
   });
 }
 
-it('messages without a pause between them are all taken, and do not hold the event loop', async () => {
+it('messages without a pause between them are all taken, over many turns of the event loop', async () => {
   let taken = 0;
-  const count = () => {
+  const takenAtTurns = new Set<number>();
+  // Each message takes one millisecond on this clock.
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => taken);
+  onTestFinished(() => clock.mockRestore());
+  const message = () => {
     taken++;
+    setImmediate(() => takenAtTurns.add(taken));
   };
-  const turn = await longestTurn(
-    () =>
-      new Promise<void>((resolve) => {
-        const call = flood() as unknown as ClientDuplexStream<WatchRequest, unknown>;
-        new EtcdStream(WatchRequestSchema, call, new Set(), { message: count, ended: () => resolve() });
-      }),
-  );
+  await new Promise<void>((resolve) => {
+    const call = flood() as unknown as ClientDuplexStream<WatchRequest, unknown>;
+    new EtcdStream(WatchRequestSchema, call, new Set(), { message, ended: () => resolve() });
+  });
   expect(taken).toBe(MESSAGES);
-  expect(turn).toBeLessThan(0.2);
+  expect(takenAtTurns.size).toBeGreaterThan(5);
 });
 
 it('a stream whose listener is busy reads only one message ahead', async () => {

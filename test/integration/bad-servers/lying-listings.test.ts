@@ -1,8 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { fromBinary } from '@bufbuild/protobuf';
 import { silentLog } from '../../../src-main/base/log';
-import { keyPages } from '../../../src-main/etcd/calls/key-pages';
-import { range } from '../../../src-main/etcd/calls/kv';
 import { KV, RangeRequestSchema, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
@@ -10,7 +8,6 @@ import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { countWhile } from '../../../src-main/keys/tree/outline/sums';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
-import { scan } from '../../../src-main/keys/source/scan';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { connection, serveKeys } from '../../support/keys/served-keys';
 import { until } from '../../support/until';
@@ -77,20 +74,6 @@ describe('a server without an end of its keys', () => {
   };
   const miscounted = { code: 'ANSWER_UNREADABLE', data: { reason: { kind: 'count' } } };
 
-  it.each([
-    [2000n, 2000],
-    [2n ** 52n, 100_000],
-  ])('that claims %i values has at most %i read', async (count, most) => {
-    const { client, keyspace } = await keysOf(endlessValues(count));
-    keyspace.dispose();
-    const pages = scan(client, [{ key: text('k'), rangeEnd: text('l') }], new AbortController());
-    const readAll = async () => {
-      let read = 0;
-      for await (const { kvs } of pages) expect((read += kvs.length)).toBeLessThanOrEqual(most);
-    };
-    await expect(readAll()).rejects.toMatchObject(miscounted);
-  });
-
   it('has no more keys copied, or checked for leases, than its folder has by its own count', async () => {
     const { server } = await keysOf(endlessValues(2n ** 52n));
     const served = serveKeys([server.endpoint]);
@@ -105,15 +88,10 @@ describe('a server without an end of its keys', () => {
     expect(server.calls.has('Txn')).toBe(false);
   });
 
-  it.each([
-    ['count grows', (given: number) => given + 1_000_000, 'count'],
-    ['count stays', () => 1_000_000, 'count'],
-    ['count is below its keys', () => 1, 'count'],
-    ['count is that of its keys', () => 1000, 'more'],
-  ] as const)('whose %s is said to send what cannot be read', async (_, count, kind) => {
-    const { server, phase } = await keysOf(endless(count));
+  it('whose count grows with each page is asked for only a few', async () => {
+    const { server, phase } = await keysOf(endless((given) => given + 1_000_000));
     await until('the keys have failed', () => phase().kind === 'failed');
-    expect(phase()).toMatchObject({ failure: { code: 'ANSWER_UNREADABLE', data: { reason: { kind } } } });
+    expect(phase()).toMatchObject({ failure: miscounted });
     expect(server.calls.get('Range')).toBeLessThanOrEqual(4);
   });
 
@@ -160,7 +138,7 @@ describe('a server without an end of its keys', () => {
     await client.call(Maintenance.method.status, {});
     const { calls } = server;
     const asked = calls.get('Range');
-    await new Promise((resolve) => setTimeout(resolve, 1000));
+    await new Promise((resolve) => setTimeout(resolve, 300));
     expect(calls.get('Range')).toBe(asked);
   });
 
@@ -189,54 +167,4 @@ describe('a server without an end of its keys', () => {
     await new Promise((resolve) => setTimeout(resolve, 300));
     expect(keyspace.keys.index.size).toBe(size);
   });
-
-  it.each([KV.method.range, KV.method.rangeStream])(
-    'that answers $name with a key after the range has none of them listed',
-    async (method) => {
-      const answer = encoded(RangeResponseSchema, { header, kvs: [{ key: text('z') }], count: 1n });
-      const part = Buffer.concat([Uint8Array.of(0x0a, answer.length), answer]);
-      const lie: Lie = (reply) => {
-        reply.send(method === KV.method.range ? answer : part);
-        reply.end();
-      };
-      const server = await LyingServer.start([[method, lie]]);
-      ends.push(() => server.stop());
-      const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
-      ends.push(() => client.dispose());
-      const pages = keyPages(
-        client,
-        { key: text('a'), rangeEnd: text('b') },
-        5n,
-        new AbortController().signal,
-      );
-      await expect(pages.next()).rejects.toMatchObject({
-        code: 'ANSWER_UNREADABLE',
-        data: { reason: { kind: 'other-key' } },
-      });
-    },
-  );
-
-  it.each([
-    ['out of order', ['b', 'a'], false, 'order'],
-    ['and says that there is more before the limit', ['a', 'b'], true, 'more'],
-  ] as const)(
-    'that answers with keys %s is said to, where a folder is deleted',
-    async (_, keys, more, kind) => {
-      const kvs = keys.map((key) => ({
-        key: text(key),
-        createRevision: 2n,
-        modRevision: 2n,
-        version: 1n,
-      }));
-      const { client } = await keysOf((reply) => {
-        reply.send(encoded(RangeResponseSchema, { header, kvs, more, count: 2n }));
-        reply.end();
-      });
-      const request = { key: text('a'), rangeEnd: text('c'), keysOnly: true, limit: 20_000n };
-      await expect(range(client, request)).rejects.toMatchObject({
-        code: 'ANSWER_UNREADABLE',
-        data: { reason: { kind } },
-      });
-    },
-  );
 });

@@ -38,8 +38,8 @@ describe('a server that lies about a user', () => {
     (reply) =>
       reply.end({ code, message });
 
-  it('with a user of 100,000 roles is not asked for each of them', async () => {
-    const roles = Array.from({ length: 100_000 }, (_, at) => `role-${at}`);
+  it('with a user of 1,001 roles is not asked for each of them', async () => {
+    const roles = Array.from({ length: 1001 }, (_, at) => `role-${at}`);
     const { server, client } = await connect(
       [Auth.method.authenticate, token('a.1')],
       [Auth.method.userGet, answering(encoded(Auth.method.userGet.output, { roles }))],
@@ -48,7 +48,7 @@ describe('a server that lies about a user', () => {
     expect(await keysFail(client)).toMatchObject({
       failure: {
         code: 'TOO_MANY_GRANTS',
-        data: { user: 'ann', of: 'roles', count: 100_000, limit: 1000 },
+        data: { user: 'ann', of: 'roles', count: 1001, limit: 1000 },
       },
     });
     expect(server.calls.get('RoleGet')).toBe(undefined);
@@ -87,25 +87,8 @@ describe('a server that lies about a user', () => {
     });
   });
 
-  it('with a token that no call can carry is said to, and asked for another', async () => {
-    let asked = 0;
-    const { client } = await connect(
-      [
-        Auth.method.authenticate,
-        (reply, ...more) => token(asked++ === 0 ? 't\u00f6k\n.1' : 'tok.1')(reply, ...more),
-      ],
-      [KV.method.range, answering(encoded(KV.method.range.output, { header: { revision: 1n } }))],
-    );
-    const key = new TextEncoder().encode('k');
-    await expect(getKey(client, key)).rejects.toMatchObject({
-      value: { code: 'ANSWER_UNREADABLE', data: { action: 'Authenticate', reason: { kind: 'token' } } },
-    });
-    expect(await getKey(client, key)).toBe(null);
-  });
-
   it.each([
     ['an unknown error', refusing('etcdserver: boom', 2), 'ETCD_ERROR'],
-    ['an unusable token', token('\n'), 'ANSWER_UNREADABLE'],
     [
       'a refusal',
       refusing('etcdserver: authentication failed, invalid user ID or password', 3),

@@ -6,11 +6,13 @@ import { Auth } from '../../../src-main/etcd/gen/auth_pb';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
-import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
+import { Watch } from '../../../src-main/etcd/gen/watch_pb';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { untilFreed } from '../../support/garbage';
+import { triesIn } from '../../support/tries';
 import { until } from '../../support/until';
 
 const key = Uint8Array.of(1);
@@ -30,15 +32,9 @@ function watchOf(client: EtcdClient): WatchSession {
   return watch;
 }
 
-it.each<[string, Lie]>([
-  [
-    'is behind and gets nothing',
-    (reply) => reply.send(encoded(WatchResponseSchema, { header, created: true })),
-  ],
-  ['is never taken', () => undefined],
-])('a watch that %s is opened again', async (_, lie) => {
+it('a watch that is never taken is opened again', async () => {
   const server = await LyingServer.start([
-    [Watch.method.watch, lie],
+    [Watch.method.watch, () => undefined],
     [KV.method.range, answering(encoded(KV.method.range.output, { header }))],
   ]);
   watchOf(clientOf(server));
@@ -123,10 +119,12 @@ it('a refused write that was taken back is not sent again', async () => {
 it('a server that drops each connection is not dialled again for each call', async () => {
   const server = await LyingServer.start([[KV.method.range, ({ session }) => session.destroy()]]);
   const client = clientOf(server);
-  const startedAt = performance.now();
-  while (server.connections < 20)
-    await client.callAt(server.endpoint, KV.method.range, { key }).catch(() => undefined);
-  expect(performance.now() - startedAt).toBeGreaterThan(1500);
+  void (async () => {
+    while (!client.disposed)
+      await client.callAt(server.endpoint, KV.method.range, { key }).catch(() => undefined);
+  })();
+  // Ten at once, and then four a second.
+  expect(await triesIn(1000, () => server.connections)).toBeLessThan(25);
 });
 
 it('a member that refuses every call still tells its round trip, so that a hang is noticed in time', async () => {
@@ -162,8 +160,8 @@ it.each([4, 2])(
       [Lease.method.leaseKeepAlive, refuse],
     ]);
     const client = clientOf(server);
-    await expect(range(client, { key }, { deadlineMs: 3000 })).rejects.toMatchObject({ code: 'ETCD_ERROR' });
-    await expect(keepAliveOnce(client, 1n, { deadlineMs: 3000 })).rejects.toMatchObject({
+    await expect(range(client, { key }, { deadlineMs: 1000 })).rejects.toMatchObject({ code: 'ETCD_ERROR' });
+    await expect(keepAliveOnce(client, 1n, { deadlineMs: 1000 })).rejects.toMatchObject({
       code: 'ETCD_ERROR',
     });
     for (const call of ['Range', 'LeaseKeepAlive']) expect(server.calls.get(call)).toBeLessThan(12);
@@ -171,3 +169,10 @@ it.each([4, 2])(
     expect(server.calls.get('Put')).toBe(1);
   },
 );
+
+it('a stream that was disposed of is freed while its channel lives on', async () => {
+  const { channel } = await clientOf(await LyingServer.start([[Watch.method.watch, () => undefined]])).pick();
+  const stream = new WeakRef(await channel.stream(Watch.method.watch, { message: vi.fn(), ended: vi.fn() }));
+  await stream.deref()?.dispose();
+  await untilFreed(stream);
+});

@@ -7,7 +7,7 @@ import { Drill } from '../../../src-main/drills/drill';
 import { Subject, succeeds } from '../../../src-main/drills/subject';
 import { deleteRange, put, range } from '../../../src-main/etcd/calls/kv';
 import { revokeLease } from '../../../src-main/etcd/calls/lease';
-import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import type { Ground } from '../../../src-main/ground';
 import { presentRevision } from '../../../src-main/members/alarm-steps';
 import { Timeline } from '../../../src-main/timeline/timeline';
@@ -65,8 +65,8 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
           failure: null,
         } as const;
         const answer = await (value === null
-          ? client.callAt(endpoint, kvCalls.range, { key, serializable: true })
-          : client.callAt(endpoint, kvCalls.put, { key, value: Buffer.from(value) }));
+          ? client.callAt(endpoint, KV.method.range, { key, serializable: true })
+          : client.callAt(endpoint, KV.method.put, { key, value: Buffer.from(value) }));
         const read = 'kvs' in answer ? Buffer.from(answer.kvs[0]?.value ?? []).toString() : null;
         lines.push({
           ...sent,

@@ -226,8 +226,7 @@ describe.each(etcdFolders())('etcd $version with users', ({ folder }) => {
     expect((await range(client, hers)).count > 0n).toBe(true);
     await until('all events are there', () => watch.events.length === 3);
     // Longer than an unused token lives.
-    const quietSince = Date.now();
-    await until('the token has run out', () => Date.now() - quietSince > 4000);
+    await new Promise((resolve) => setTimeout(resolve, 4000));
     await put(client, { key: bytes('/alice/t'), value: bytes('4') });
     await until('the last event is there too', () => watch.events.length === 4);
   });

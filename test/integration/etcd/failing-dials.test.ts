@@ -19,7 +19,6 @@ import { until } from '../../support/until';
 /** What a server that is no etcd does with a connection. */
 const manners: readonly (readonly [string, (socket: Socket) => void])[] = [
   ['closes each connection at once', (socket) => socket.destroy()],
-  ['ends each connection at once', (socket) => socket.end()],
   [
     'speaks HTTP/1',
     (socket) =>
@@ -63,16 +62,14 @@ describe.each(manners)('a server that %s', (_, greet) => {
     observer.setEndpoints([{ url: server.endpoint, running: true, name: 'n1' }]);
     const keyspace = new Keyspace(etcdSource(client, silentLog), silentLog);
     ends.push(() => keyspace.dispose());
-    // Many at first: a server that was just started may need them.
-    await pause(4000);
-    // Each of the two dials once a second, and there are one or two dials in 3 s to find out why.
-    expect(await triesIn(6000, () => server.connections)).toBeLessThanOrEqual(20);
+    // Each of the two dials six times in the first second, and a diagnosis twice.
+    expect(await triesIn(1000, () => server.connections)).toBeLessThanOrEqual(20);
     expect(observer.state.value.rows[0]?.failure).not.toBeNull();
     observer.dispose();
     keyspace.dispose();
     await pause(500);
     const watched = server.connections;
-    await pause(2000);
+    await pause(1100);
     expect(server.connections).toBe(watched);
   });
 
@@ -83,7 +80,7 @@ describe.each(manners)('a server that %s', (_, greet) => {
     await pause(200);
     const asked = server.connections;
     expect(asked).toBeGreaterThan(0);
-    await pause(2000);
+    await pause(1100);
     expect(server.connections).toBe(asked);
   });
 });
@@ -115,9 +112,9 @@ it('a server that drops its connection at each call is not probed more often for
   onTestFinished(() => server.stop());
   const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
   onTestFinished(() => client.dispose());
-  for (let calls = 0; calls < 30; calls++) await expect(getKey(client, Uint8Array.of(1))).rejects.toThrow();
+  for (let calls = 0; calls < 15; calls++) await expect(getKey(client, Uint8Array.of(1))).rejects.toThrow();
   // At most after 50, 100, 200, 400 and 800 ms, then once a second.
-  expect(await triesIn(4000, () => server.connections)).toBeLessThanOrEqual(12);
+  expect(await triesIn(2000, () => server.connections)).toBeLessThanOrEqual(12);
 });
 
 it('a connection that was sent away is closed, although its server keeps it open', async () => {

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
-import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 import { hiddenAlarmAt } from '../../../src-main/members/hidden-alarm';
@@ -42,7 +42,7 @@ describe.each(etcdFolders())('etcd $version', ({ folder, version }) => {
 
   it('tells of CORRUPT each time, also beside NOSPACE, and that stays while it does not answer', async () => {
     const { cluster, url } = await withAlarms(AlarmType.NOSPACE, AlarmType.CORRUPT);
-    const put = store.add(new EtcdChannel(url)).unary(kvCalls.put, { key: Buffer.from('k') });
+    const put = store.add(new EtcdChannel(url)).unary(KV.method.put, { key: Buffer.from('k') });
     await expect(put).rejects.toMatchObject({ code: 'CORRUPT' });
     let now = 0;
     const read = hiddenAlarmAt(url, () => now);

@@ -7,7 +7,6 @@ import { EtcdClient } from '../../../src-main/etcd/links/client';
 import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import { Event_EventType } from '../../../src-main/etcd/gen/mvcc_pb';
 import { compact, deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
-import { SkipGuard } from '../../../src-main/etcd/watch/skip-guard';
 import { type WatchGap, type WatchRange, WatchSession } from '../../../src-main/etcd/watch/watch';
 import type { WentBack } from '../../../src-main/etcd/links/lineage';
 import type { TestCluster } from '../../support/etcd/etcd';
@@ -191,25 +190,6 @@ describe.each(etcdFolders())('a watch of etcd $version', ({ folder, version }) =
       watch.revisions().includes(revision) ||
       watch.gaps.some(({ lostFrom, lostTo }) => lostFrom <= revision && revision <= lostTo);
     expect(written.filter((revision) => !isTold(revision))).toEqual([]);
-  });
-
-  it('keeps up with many small responses on a link with a long round trip', async () => {
-    const direct = clientOf(cluster.endpoints);
-    const proxy = store.add(await TcpProxy.open(cluster.nodes[0]?.clientPort ?? 0));
-    const watch = watchOf(clientOf([proxy.url]), { key: bytes('/far') });
-    await watch.opened();
-    const proofs = vi.spyOn(SkipGuard.prototype, 'prove');
-    store.defer(() => proofs.mockRestore());
-    proxy.slow({ delayMs: 500, bytesPerSecond: 1_000_000 });
-    const began = performance.now();
-    for (let round = 0; round < 10; round++) {
-      const keys = Array.from({ length: 200 }, (_, at) => (at % 2 ? '/far' : '/beside'));
-      await Promise.all(keys.map((key) => put(direct, { key: bytes(key) })));
-    }
-    const roundTrips = (performance.now() - began) / 1000;
-    await until('all have arrived', () => watch.events.length === 1000);
-    // Each proof costs a round trip, and covers what was written meanwhile.
-    expect(proofs.mock.calls.length).toBeLessThan(roundTrips + 3);
   });
 
   it('loses no event when it falls behind on a narrow link', async () => {

@@ -11,12 +11,9 @@ import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server'
 const { input, output } = KV.method.range;
 const header = { memberId: 1n, clusterId: 1n, revision: 5n };
 
-/** Counts and removes a folder of a server that answers each Range, and each Txn, in that way. */
-async function removeFrom(lie: Lie, scope: PrefixRemovalScope, txn?: Lie): Promise<void> {
-  const server = await LyingServer.start([
-    [KV.method.range, lie],
-    ...(txn ? [[KV.method.txn, txn] as const] : []),
-  ]);
+/** Counts and removes a folder of a server that answers each Range in that way. */
+async function removeFrom(lie: Lie, scope: PrefixRemovalScope): Promise<void> {
+  const server = await LyingServer.start([[KV.method.range, lie]]);
   onTestFinished(() => server.stop());
   const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
   onTestFinished(() => client.dispose());
@@ -64,32 +61,3 @@ it('a removal ends when its server has more keys for ever', async () => {
   await expect(removeFrom(endless, 'existing')).rejects.toMatchObject({ code: 'ANSWER_UNREADABLE' });
   expect(pages).toBeLessThan(1100);
 });
-
-it.each(['existing', 'all'] as const)(
-  'a removal of %s keys ends when its server refuses every batch',
-  async (scope) => {
-    const all = Array.from({ length: 900 }, (_, at) => ({
-      key: Buffer.from(`a/${1000 + at}`),
-      createRevision: 2n,
-      modRevision: 2n,
-      version: 1n,
-    }));
-    const listing: Lie = (reply, request) => {
-      const { key, rangeEnd, keysOnly } = fromBinary(input, request);
-      const kvs = all.filter((each) => each.key.compare(key) >= 0 && each.key.compare(rangeEnd) < 0);
-      reply.send(encoded(output, { header, kvs: keysOnly ? kvs : [], count: BigInt(kvs.length) }));
-      reply.end();
-    };
-    let batches = 0;
-    const refusing: Lie = (reply) => {
-      batches++;
-      reply.send(encoded(KV.method.txn.output, { header, succeeded: false }));
-      reply.end();
-    };
-    await expect(removeFrom(listing, scope, refusing)).rejects.toMatchObject({
-      code: 'ANSWER_UNREADABLE',
-      data: { reason: { kind: 'refusals' } },
-    });
-    expect(batches).toBeLessThan(60);
-  },
-);

@@ -1,25 +1,11 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { silentLog } from '../../../src-main/base/log';
+import { Backoff } from '../../../src-main/base/pace/backoff';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { leaseSource } from '../../../src-main/leases/source';
 import { Self } from '../../../src-main/patterns/client/self';
 import { inSessions } from '../../../src-main/patterns/client/session';
-import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
+import { LyingServer } from '../../support/etcd/lying-server';
 
-const { leaseGrant, leaseTimeToLive } = Lease.method;
-
-it('a negative granted TTL is a damaged answer', async () => {
-  const answer = encoded(leaseTimeToLive.output, { ID: 1n, TTL: 5n, grantedTTL: -5n });
-  const server = await LyingServer.start([[leaseTimeToLive, answering(answer)]]);
-  onTestFinished(() => server.stop());
-  const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
-  onTestFinished(() => client.dispose());
-  await expect(leaseSource(() => client).timeToLive(1n, { keys: false })).rejects.toMatchObject({
-    code: 'ANSWER_UNREADABLE',
-    data: { reason: { kind: 'ttl' } },
-  });
-});
+const { leaseGrant } = Lease.method;
 
 it('a playground client backs off when each grant is answered with "lease not found"', async () => {
   let grants = 0;
@@ -40,7 +26,10 @@ it('a playground client backs off when each grant is answered with "lease not fo
   );
   self.mirror.dispose();
   onTestFinished(() => self.etcd.dispose());
-  const startedAt = performance.now();
+  const waits = vi.spyOn(Backoff.prototype, 'next');
+  onTestFinished(() => waits.mockRestore());
   await expect(inSessions(self, () => expect.unreachable())).rejects.toThrow('enough');
-  expect(performance.now() - startedAt).toBeGreaterThan(1000);
+  expect(waits.mock.results.map(({ value }) => Number(value))).toEqual(
+    expect.arrayContaining([100, 200, 400]),
+  );
 });

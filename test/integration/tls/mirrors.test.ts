@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import nodeTls from 'node:tls';
 import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { downloadFile, downloadText } from '../../../src-main/toolchain/download';
+import { downloadText } from '../../../src-main/toolchain/download';
 import { TestCa } from '../../support/etcd/certificates';
 
 // Like the installer that `npm start` runs, this file loads no etcd client.
@@ -42,16 +42,4 @@ it('a mirror needs an alternative name in its certificate', async () => {
   await expect(downloadText(await mirror(), network, signal)).rejects.toMatchObject({
     code: 'DOWNLOAD_FAILED',
   });
-});
-
-it('a download ends when a long body is followed by megabytes of padding', async () => {
-  const body = 'x'.repeat(2 ** 25);
-  const padded = `1;${'x'.repeat(8000)}\r\nx\r\n`.repeat(2000);
-  const server = createServer(identityOf(['localhost']), ({ socket }) => {
-    const chunks = `${body.length.toString(16)}\r\n${body}\r\n${padded}0\r\n\r\n`;
-    socket.end(`HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n${chunks}`);
-  });
-  await expect(
-    downloadFile(await urlOf(server), join(folder, 'file'), network, () => undefined, signal),
-  ).rejects.toMatchObject({ data: { reason: { kind: 'too-long' } } });
 });

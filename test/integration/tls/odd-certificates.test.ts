@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createServer, type TlsOptions, TLSSocket } from 'node:tls';
+import { createServer, type TlsOptions } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
@@ -37,14 +37,9 @@ describe('a key usage that Node cannot print does not end the process', () => {
   const usages = [der(0x06, Buffer.alloc(600, 0xff), Buffer.of(1))];
   const odd = () => ca.issue('odd-usage', { name: 'etcd', hosts: ['127.0.0.1'], usages });
 
-  it.each<[string, () => Partial<TlsSettings>, string]>([
-    ['untrusted', () => ({ ca: otherCa.file }), 'CERTIFICATE_UNTRUSTED'],
-    ['of another name', () => ({ ca: ca.file, serverName: 'other.example' }), 'CERTIFICATE_OTHER_NAME'],
-    ['trusted', () => ({ ca: ca.file }), 'NOT_ETCD'],
-    ['not verified', () => ({ ca: ca.file, skipVerify: true }), 'NOT_ETCD'],
-  ])('in a server’s certificate that is %s', async (_, settings, code) => {
-    const client = clientOf(await webServerWith(odd()), settings());
-    await expect(getKey(client, key)).rejects.toMatchObject({ code });
+  it('in the certificate of an untrusted server', async () => {
+    const client = clientOf(await webServerWith(odd()), { ca: otherCa.file });
+    await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_UNTRUSTED' });
   });
 
   it('in the user’s own certificate', () => {
@@ -77,18 +72,6 @@ it('a certificate that is hidden inside the server’s own does not name the ser
   );
   const client = clientOf(endpoint, { ca: ca.file, serverName: 'etcd.example' });
   await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_OTHER_NAME' });
-});
-
-it.each([
-  ['an untrusted', () => otherCa, 'CERTIFICATE_UNTRUSTED'],
-  ['a trusted', () => ca, 'NOT_ETCD'],
-])('the chain of %s server is not read, because Node never frees it', async (_, trusted, code) => {
-  const read = vi.spyOn(TLSSocket.prototype, 'getPeerX509Certificate');
-  onTestFinished(() => read.mockRestore());
-  const endpoint = await webServerWith(ca.issue('plain', { name: 'etcd', hosts: ['127.0.0.1'] }));
-  const client = clientOf(endpoint, { ca: trusted().file });
-  await expect(getKey(client, key)).rejects.toMatchObject({ code });
-  expect(read).not.toHaveBeenCalled();
 });
 
 it('a client’s certificate on a server is not blamed on the CA', async () => {

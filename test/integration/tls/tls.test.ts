@@ -15,7 +15,6 @@ import { openCredentials } from '../../../src-main/etcd/links/credentials';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { systemTls, type TlsSettings } from '../../../src-main/etcd/tls/security';
 import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
-import { integer, sequence } from '../../support/etcd/der';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { freePorts } from '../../support/ports';
 import { TcpProxy } from '../../support/tcp-proxy';
@@ -252,41 +251,6 @@ describe('certificate files', () => {
     await expect(open({ certificate: ours.certificate })).rejects.toMatchObject({
       data: { part: 'key', path: '' },
     });
-  });
-
-  it('with a key of a kind that etcd cannot use are refused before the key is parsed', async () => {
-    const { certificate } = ca.issue('other-kind', { name: 'quorate' });
-    const { privateKey } = generateKeyPairSync('dsa', { modulusLength: 1024, divisorLength: 160 });
-    const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
-    const key = `${certificate}.dsa`;
-    for (const text of [pem, pem.replaceAll('PRIVATE', 'RSA PRIVATE')]) {
-      await writeFile(key, text);
-      await expect(open({ certificate, key })).rejects.toMatchObject({
-        code: 'CERTIFICATE_UNREADABLE',
-        data: { part: 'key', reason: { kind: 'no-key' } },
-      });
-    }
-  });
-
-  it('with an RSA key whose numbers take long to sign with are refused', async () => {
-    const keys = generateKeyPairSync('rsa', { modulusLength: 2048 });
-    const files = ca.issue('long-numbers', { name: 'quorate', keys });
-    const { n, e, d, p, q, dp, dq, qi } = keys.privateKey.export({ format: 'jwk' });
-    const numbers = [n, e, d, p, q, dp, dq, qi].map((each = '') => integer(Buffer.from(each, 'base64url')));
-    const long = integer(Buffer.alloc(2000, 0x7f));
-    const [zero, one] = [integer(Uint8Array.of(0)), integer(Uint8Array.of(1))];
-    const thirdPrime = sequence(sequence(long, long, one));
-    for (const der of [
-      sequence(zero, ...numbers.with(3, long).with(5, long)),
-      sequence(one, ...numbers, thirdPrime),
-    ]) {
-      const label = 'RSA PRIVATE KEY-----';
-      await writeFile(files.key, `-----BEGIN ${label}\n${der.toString('base64')}\n-----END ${label}\n`);
-      await expect(open(files)).rejects.toMatchObject({
-        code: 'CERTIFICATE_UNREADABLE',
-        data: { part: 'key', reason: { kind: 'no-key' } },
-      });
-    }
   });
 
   it('that TLS refuses are named with its reason, before anything is dialled', async () => {

@@ -12,7 +12,7 @@ import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { RemoteConnections } from '../../../src-main/connections/remotes';
 import { compact, getKey, put, range } from '../../../src-main/etcd/calls/kv';
-import { kvCalls } from '../../../src-main/etcd/calls/kv-answers';
+import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { leaseTimeToLive, listLeases } from '../../../src-main/etcd/calls/lease';
 import { EtcdClient } from '../../../src-main/etcd/links/client';
 import { openCredentials } from '../../../src-main/etcd/links/credentials';
@@ -186,7 +186,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     await workload.start({ ...plan, readPercent: 0, keys: 1, perSecond: 1 });
     await acknowledged(1);
     const key = Buffer.from(WORKLOAD_PREFIX);
-    const { header } = await client.call(kvCalls.deleteRange, { key, rangeEnd: prefixEnd(key) });
+    const { header } = await client.call(KV.method.deleteRange, { key, rangeEnd: prefixEnd(key) });
     // Without its history, the key looks as if it had never been written.
     await compact(client, { revision: header?.revision ?? 0n });
     await workload.stop();
@@ -202,7 +202,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     await workload.start({ ...plan, readPercent: 0, keys: 10_000 });
     await acknowledged(20);
     const key = Buffer.from(WORKLOAD_PREFIX);
-    await client.call(kvCalls.deleteRange, { key, rangeEnd: prefixEnd(key) });
+    await client.call(KV.method.deleteRange, { key, rangeEnd: prefixEnd(key) });
     await workload.stop();
     expect((await ended()).check).toEqual({ missing: null, wrong: null, undecided: 'other-clients' });
   });

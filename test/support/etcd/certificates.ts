@@ -76,28 +76,6 @@ export class TestCa {
   }
 }
 
-/**
- * A key and a chain of about 90 kB, as PEM, that takes OpenSSL seconds to check: each of its CAs has name constraints, which are
- * compared with each of the thousands of names of its first certificate.
- */
-export function costlyChain(): { readonly key: string; readonly cert: string } {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const repeated = (count: number, name: string) => Array.from({ length: count }, () => alternative(name));
-  const excluded = repeated(100, 'b').map((name) => sequence(name));
-  const ofCa = [
-    extension('2.5.29.19', sequence(yes), true),
-    extension('2.5.29.30', sequence(tagged(1, ...excluded))),
-  ];
-  const ofServer = [extension('2.5.29.17', sequence(...repeated(10_000, 'a')))];
-  const chain = Array.from({ length: 70 }, (_, at) =>
-    signed({ name: `${at + 1}`, key: privateKey }, { name: `${at}` }, publicKey, at === 0 ? ofServer : ofCa),
-  );
-  return {
-    key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
-    cert: chain.map((certificate) => pem('CERTIFICATE', certificate)).join(''),
-  };
-}
-
 function signed(
   issuer: { readonly name: string; readonly key: KeyObject },
   { name, from, until }: CertificatePlan,

@@ -17,8 +17,6 @@ export type Lie = (reply: Reply, request: Uint8Array) => void;
 export interface Reply {
   /** Sends one message, encoded or as bytes that nobody encoded. */
   send(message: Uint8Array): void;
-  /** Sends bytes as a message that is said to be compressed; `how` is left out when null. */
-  sendPacked(message: Uint8Array, how: 'gzip' | null): void;
   /** Says that a message of so many bytes follows. */
   announce(bytes: number): void;
   /** Ends the call, with an error of etcd or without one. */
@@ -27,14 +25,6 @@ export interface Reply {
   reset(): void;
   /** Refuses the call's stream, as an overloaded proxy does. */
   refuse(): void;
-  /** Begins a stream that nobody asked for, and never ends it. */
-  push(): void;
-  /** Sends headers that say that an answer will follow. */
-  inform(): void;
-  /** Adds these to the headers of the answer, and to its trailers. Call it first. */
-  add(headers: Readonly<Record<string, string>>): void;
-  /** Calls `listener` for whatever else the client sends in the call. */
-  hears(listener: () => void): void;
   /** The connection of the call. */
   readonly session: ServerHttp2Session;
 }
@@ -116,17 +106,12 @@ const refuse: Lie = (reply) => reply.end({ code: 12, message: 'unknown method' }
 
 function answer(stream: ServerHttp2Stream, lie: Lie): void {
   let [trailers, received, told]: [Record<string, string>, Buffer, boolean] = [{}, Buffer.alloc(0), false];
-  const added: Record<string, string> = {};
-  const begin = (encoding = {}) => {
+  const begin = () => {
     if (stream.headersSent || stream.destroyed) return;
-    stream.respond(
-      { ':status': 200, 'content-type': 'application/grpc', ...encoding, ...added },
-      { waitForTrailers: true },
-    );
+    stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
   };
-  const write = (message: Uint8Array, isPacked: boolean, length = message.length) => {
+  const write = (message: Uint8Array, length = message.length) => {
     const head = Buffer.alloc(5);
-    head.writeUInt8(isPacked ? 1 : 0);
     head.writeUInt32BE(length, 1);
     if (!stream.destroyed) stream.write(Buffer.concat([head, message]));
   };
@@ -134,26 +119,13 @@ function answer(stream: ServerHttp2Stream, lie: Lie): void {
     session: stream.session as ServerHttp2Session,
     reset: () => stream.close(constants.NGHTTP2_INTERNAL_ERROR),
     refuse: () => stream.close(constants.NGHTTP2_REFUSED_STREAM),
-    push: () => {
-      stream.pushStream({ ':path': '/pushed' }, (_error, pushed) => {
-        pushed.on('error', () => undefined);
-        pushed.respond({ ':status': 200 });
-      });
-    },
-    inform: () => stream.additionalHeaders({ ':status': 103 }),
-    add: (headers) => void Object.assign(added, headers),
-    hears: (listener) => void stream.on('data', listener),
     send: (message) => {
       begin();
-      write(message, false);
-    },
-    sendPacked: (message, how) => {
-      begin(how === null ? {} : { 'grpc-encoding': how });
-      write(message, true);
+      write(message);
     },
     announce: (bytes) => {
       begin();
-      write(new Uint8Array(), false, bytes);
+      write(new Uint8Array(), bytes);
     },
     end: (error) => {
       begin();
@@ -164,7 +136,7 @@ function answer(stream: ServerHttp2Stream, lie: Lie): void {
       stream.end();
     },
   };
-  stream.on('wantTrailers', () => stream.sendTrailers({ ...trailers, ...added }));
+  stream.on('wantTrailers', () => stream.sendTrailers(trailers));
   stream.on('error', () => undefined);
   stream.on('data', (chunk: Buffer) => {
     received = Buffer.concat([received, chunk]);

@@ -1,5 +1,6 @@
-import dns, { type LookupAddress, type LookupAllOptions } from 'node:dns';
-import { isIP } from 'node:net';
+import type { LookupAddress, LookupAllOptions } from 'node:dns';
+import dns from 'node:dns/promises';
+import type { LookupFunction } from 'node:net';
 import { pause } from '../../../base/live';
 import { runProgram } from '../../../base/programs/run';
 import { asNode } from '../../../base/programs/as-node';
@@ -56,21 +57,18 @@ async function inOwnProcess(name: string, options: LookupAllOptions): Promise<Lo
   return JSON.parse(printed) as LookupAddress[];
 }
 
-/** Applies `withoutQueue` to gRPC and to all sockets. Both ask for all addresses of a name; other lookups stay as they are. */
-export function shareLookups(): void {
-  const [promised, withCallback] = [dns.promises.lookup, dns.lookup];
-  const lookUp = withoutQueue(promised);
-  const isShared = (name: string, options?: { readonly all?: boolean }) =>
-    !isIP(name) && options?.all === true;
-  Reflect.set(dns.promises, 'lookup', (name: string, options: LookupAllOptions) =>
-    (isShared(name, options) ? lookUp : promised)(name, options),
+/** All addresses of a host name. Lookups of other names that hang do not hold it up. Fails as `dns.lookup` does. */
+export const addressesOf = withoutQueue((name, options) => dns.lookup(name, options));
+
+/** `addressesOf` as the `lookup` option of a socket or an HTTP request. */
+export const lookup: LookupFunction = (name, options, done) => {
+  const tell = (found: LookupAddress[]) => {
+    const [first] = found;
+    if (options.all || !first) done(null, found);
+    else done(null, first.address, first.family);
+  };
+  addressesOf(name, { ...options, all: true }).then(
+    (found) => process.nextTick(tell, found),
+    (error: unknown) => process.nextTick(done, error),
   );
-  Reflect.set(
-    dns,
-    'lookup',
-    (name: string, options: LookupAllOptions, done: (...told: unknown[]) => void) => {
-      if (!isShared(name, options)) withCallback(name, options, done);
-      else lookUp(name, options).then((found) => process.nextTick(done, null, found), done);
-    },
-  );
-}
+};

@@ -82,11 +82,7 @@ async function read(file: File): Promise<{ readonly pasted?: Pasted; readonly li
     const pasted = readPasted(text);
     return pasted ? { pasted } : { line: { tone: 'warn', text: t('connections.drop.unknown', { name }) } };
   }
-  const { parts, path, hazard } = await engine.connections.keepPem({ name, text });
-  if (hazard) {
-    const reason = t(`reasons.pem.${hazard}`);
-    return { line: { tone: 'warn', text: t('connections.drop.refused', { name, reason }) } };
-  }
+  const { parts, path } = await engine.connections.keepPem({ name, text });
   if (parts.length === 0) return { line: { tone: 'warn', text: t('connections.drop.noPem', { name }) } };
   const connection: PastedConnection = Object.fromEntries(parts.map((part) => [part, path]));
   const what = formatList(parts.map((part) => t(`connections.part.${part}`)));
