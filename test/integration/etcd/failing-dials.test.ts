@@ -64,7 +64,7 @@ describe.each(manners)('a server that %s', (_, greet) => {
     ends.push(() => keyspace.dispose());
     // Each of the two dials six times in the first second, and a diagnosis twice.
     expect(await triesIn(1000, () => server.connections)).toBeLessThanOrEqual(20);
-    expect(observer.state.value.rows[0]?.failure).not.toBeNull();
+    await until('its row shows a failure', () => observer.state.value.rows[0]?.failure);
     observer.dispose();
     keyspace.dispose();
     await pause(500);

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { promisesEarly } from '@shared/etcd/known-bugs';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { pause } from '../../../src-main/base/live';
