@@ -7,22 +7,16 @@ import { hasV2Keys } from './v2-store';
 
 vi.mock('../../etcd/tls/certificates', { spy: true });
 
-const INTERIM = 'HTTP/1.1 102 Processing\r\n\r\n';
-
 it.each([
-  [2, INTERIM, true],
-  [10_000, INTERIM, false],
-  [2_000_000, '\r\n', false],
-])('after %d times %j, the real answer is read: %s', async (times, filler, isRead) => {
-  const server = createServer(({ socket }, response) => {
-    socket.write(filler.repeat(times));
-    response.end('{"action":"get","node":{"dir":true,"nodes":[]}}');
-  }).listen(0, '127.0.0.1');
+  ['{"action":"get","node":{"dir":true,"nodes":[{"key":"/a"}]}}', true],
+  ['{"action":"get","node":{"dir":true}}', false],
+])('the root %s has keys: %s', async (root, hasKeys) => {
+  const server = createServer((_, response) => response.end(root)).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');
   const endpoints = [`http://127.0.0.1:${(server.address() as AddressInfo).port}`];
   const { signal } = new AbortController();
-  expect(await hasV2Keys({ endpoints, user: null, tls: null }, 30_000, signal)).toBe(isRead);
+  expect(await hasV2Keys({ endpoints, user: null, tls: null }, 30_000, signal)).toBe(hasKeys);
 });
 
 it('the system’s CAs are parsed once for all endpoints', async () => {
