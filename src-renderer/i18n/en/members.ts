@@ -231,10 +231,6 @@ export default {
   /** A figure that a member reports and that cannot be true. */
   figure: {
     unknown: 'unknown',
-    negative: 'The member says {said}, which is below zero',
-    tooLarge: 'The member says {said}, which no cluster reaches',
-    aboveSize: 'The member says {said} bytes, more than the size of its database',
-    belowApplied: 'The member says {said}, less than it has applied',
     noQuota: 'none',
     noQuotaHint: 'The quota is switched off: the database may grow without a limit',
   },

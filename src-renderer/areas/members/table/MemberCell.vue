@@ -45,15 +45,6 @@ watch(text, () => {
     >-</span
   >
   <span
-    v-else-if="cell.kind === 'doubtful'"
-    :data-hint="cell.why"
-    class="rounded-sm text-warn"
-    tabindex="0"
-    role="note"
-    :aria-description="cell.why"
-    >{{ t('members.figure.unknown') }}</span
-  >
-  <span
     v-else-if="cell.kind === 'unknown'"
     class="text-ink-faint"
     :title="never ? t('members.table.never') : undefined"

@@ -98,22 +98,6 @@ describe('the cells of a member', () => {
     });
   });
 
-  it('say what a member cannot be right about, and why', () => {
-    const impossible = [
-      { figure: 'dbSizeInUse', said: '24577', why: 'above-size' },
-      { figure: 'raftTerm', said: '18446744073709551615', why: 'too-large' },
-    ] as const;
-    const status = sampleStatus(0, { dbSizeInUse: null, raftTerm: null, impossible: [...impossible] });
-    const row = sampleRow(0, { status });
-    const inUse = 'The member says 24,577 bytes, more than the size of its database';
-    expect(shown('inUse', row)).toEqual({ kind: 'doubtful', why: inUse });
-    expect(shown('notInUse', row)).toEqual({ kind: 'doubtful', why: inUse });
-    expect(shown('raftTerm', row)).toMatchObject({
-      why: 'The member says 18,446,744,073,709,551,615, which no cluster reaches',
-    });
-    expect(shown('dbSize', row)).toBe('20 kB');
-  });
-
   it('say that there is no quota where it is switched off', () => {
     expect(shown('quota', sampleRow(0, { status: sampleStatus(0, { dbSizeQuota: -1 }) }))).toBe('none');
   });
@@ -134,8 +118,7 @@ describe('the cells of a member', () => {
 it('members are sorted by what a column means, and those of which it is not known come last', () => {
   const sizes = [1_048_576, null, 20_480, 9_999];
   const entries = sizes.map((dbSize, index) => {
-    const impossible = dbSize === null ? [{ figure: 'dbSize', said: '-1', why: 'negative' } as const] : [];
-    return { row: sampleRow(index, { status: sampleStatus(index, { dbSize, impossible }) }), view: null };
+    return { row: sampleRow(index, { status: sampleStatus(index, { dbSize }) }), view: null };
   });
   const names = (descending: boolean) =>
     sortedRows(entries, { by: 'dbSize', descending }, sortValue).map(({ row }) => row.name);

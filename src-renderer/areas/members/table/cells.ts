@@ -1,8 +1,7 @@
-import { keepsStatus, type MemberFigure, type MemberRow, type MemberStatus } from '@shared/contract/members';
+import { keepsStatus, type MemberRow, type MemberStatus } from '@shared/contract/members';
 import { failureSentence } from '../../../i18n/failure-text';
 import { t, type Words } from '../../../i18n/text';
 import { errorsText } from '../../../members/alarms';
-import { doubtOf } from '../../../members/figures';
 import { type MemberView, stateWord } from '../../../members/nodes';
 import {
   formatBytes,
@@ -45,7 +44,7 @@ export interface MemberEntry {
  * The content of a cell. `exact`: the full figure, where the text shortens it; `value`: what it is sorted by and copied
  * as. `too-old`: this server does
  * not report it; servers do since that version. `unknown`: the member never answered, or has nothing to
- * report. `doubtful`: what it reports cannot be true, and why.
+ * report.
  */
 export type Cell =
   | {
@@ -56,7 +55,6 @@ export type Cell =
     }
   | { readonly kind: 'flag'; readonly on: boolean }
   | { readonly kind: 'too-old'; readonly since: string }
-  | { readonly kind: 'doubtful'; readonly why: string }
   | { readonly kind: 'unknown' };
 
 /** The etcd version that first reports a column, for columns that some supported versions lack. */
@@ -115,14 +113,7 @@ function statusCell(
   status: MemberStatus,
 ): Cell {
   const bytes = (value: number) => figure(formatBytes(value), value, `${formatNumber(value)} bytes`);
-  const doubtful = (...figures: readonly MemberFigure[]): Cell => {
-    const why = figures.map((each) => doubtOf(each, status)).find((each) => each !== null);
-    return why === undefined ? unknown : { kind: 'doubtful', why };
-  };
-  const count = (name: Exclude<MemberFigure, 'dbSize' | 'dbSizeInUse'>) => {
-    const value = status[name];
-    return value === null ? doubtful(name) : figure(formatNumber(value), value);
-  };
+  const count = (value: string | null) => (value === null ? unknown : figure(formatNumber(value), value));
   const since = (value: Cell | null): Cell => value ?? { kind: 'too-old', since: SINCE[column] ?? '' };
   switch (column) {
     case 'id':
@@ -132,22 +123,22 @@ function statusCell(
     case 'storageVersion':
       return since(status.storageVersion === null ? null : text(status.storageVersion));
     case 'dbSize':
-      return status.dbSize === null ? doubtful('dbSize') : bytes(status.dbSize);
+      return status.dbSize === null ? unknown : bytes(status.dbSize);
     case 'inUse':
-      return status.dbSizeInUse === null ? doubtful('dbSizeInUse') : bytes(status.dbSizeInUse);
+      return status.dbSizeInUse === null ? unknown : bytes(status.dbSizeInUse);
     case 'notInUse': {
-      if (status.dbSize === null || status.dbSizeInUse === null) return doubtful('dbSize', 'dbSizeInUse');
+      if (status.dbSize === null || status.dbSizeInUse === null) return unknown;
       const share = shareNotInUse(status.dbSize, status.dbSizeInUse);
       return figure(`${share}%`, share);
     }
     case 'quota':
       return since(status.dbSizeQuota === null ? null : quotaCell(status.dbSizeQuota));
     case 'raftTerm':
-      return count('raftTerm');
+      return count(status.raftTerm);
     case 'raftIndex':
-      return count('raftIndex');
+      return count(status.raftIndex);
     case 'appliedIndex':
-      return count('raftAppliedIndex');
+      return count(status.raftAppliedIndex);
     case 'errors':
       return status.errors.length > 0 ? text(errorsText(status.errors)) : unknown;
     case 'downgradeTarget':
@@ -160,7 +151,6 @@ function statusCell(
 /** A cell in words, as copies have it. */
 export function cellText(cell: Cell): string {
   if (cell.kind === 'text') return cell.text;
-  if (cell.kind === 'doubtful') return t('members.figure.unknown');
   return cell.kind === 'flag' ? t(cell.on ? 'members.table.yes' : 'members.table.no') : '-';
 }
 

@@ -1,4 +1,4 @@
-import type { MemberFigure, MemberRow, MemberStatus } from '@shared/contract/members';
+import type { MemberRow, MemberStatus } from '@shared/contract/members';
 import { visibleLine } from '@shared/visible-text';
 import { formatBytes, shareNotInUse } from '../../../words/format';
 
@@ -56,25 +56,19 @@ function tableRow(endpoint: string, status: MemberStatus): readonly string[] {
     status.memberId,
     status.version,
     status.storageVersion ?? '',
-    unsignedBytes(said('dbSize', status)),
-    unsignedBytes(said('dbSizeInUse', status)),
-    `${shareNotInUse(Number(said('dbSize', status)), Number(said('dbSizeInUse', status)))}%`,
+    unsignedBytes(BigInt(status.dbSize ?? 0)),
+    unsignedBytes(BigInt(status.dbSizeInUse ?? 0)),
+    `${shareNotInUse(status.dbSize ?? 0, status.dbSizeInUse ?? 0)}%`,
     unsignedBytes(BigInt(status.dbSizeQuota ?? 0)),
     String(status.leader === status.memberId),
     String(status.isLearner),
-    String(said('raftTerm', status)),
-    String(said('raftIndex', status)),
-    String(said('raftAppliedIndex', status)),
+    status.raftTerm ?? '0',
+    status.raftIndex ?? '0',
+    status.raftAppliedIndex ?? '0',
     status.errors.join(', '),
     status.downgrade?.target ?? '',
     String(status.downgrade?.enabled ?? false),
   ];
-}
-
-/** A figure as the member told it, whether it can be true or not: etcdctl prints it all the same. */
-function said(figure: MemberFigure, status: MemberStatus): bigint {
-  const found = status.impossible.find((each) => each.figure === figure);
-  return BigInt(status[figure] ?? found?.said ?? 0);
 }
 
 /** A size below zero as etcdctl prints it: -1 is `18 EB`. */
@@ -94,18 +88,18 @@ export function asEtcdctlJson(rows: readonly MemberRow[]): string {
         header: nonZero({
           cluster_id: BigInt(`0x${status.clusterId}`),
           member_id: BigInt(`0x${status.memberId}`),
-          revision: said('revision', status),
-          raft_term: said('raftTerm', status),
+          revision: BigInt(status.revision ?? 0),
+          raft_term: BigInt(status.raftTerm ?? 0),
         }),
         ...nonZero({
           version: status.version,
-          dbSize: said('dbSize', status),
+          dbSize: BigInt(status.dbSize ?? 0),
           leader: BigInt(`0x${status.leader ?? '0'}`),
-          raftIndex: said('raftIndex', status),
-          raftTerm: said('raftTerm', status),
-          raftAppliedIndex: said('raftAppliedIndex', status),
+          raftIndex: BigInt(status.raftIndex ?? 0),
+          raftTerm: BigInt(status.raftTerm ?? 0),
+          raftAppliedIndex: BigInt(status.raftAppliedIndex ?? 0),
           errors: status.errors,
-          dbSizeInUse: said('dbSizeInUse', status),
+          dbSizeInUse: BigInt(status.dbSizeInUse ?? 0),
           isLearner: status.isLearner,
           storageVersion: status.storageVersion ?? '',
           dbSizeQuota: BigInt(status.dbSizeQuota ?? 0),
