@@ -3,7 +3,12 @@ import { randomBytes } from 'node:crypto';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import dns from 'node:dns/promises';
 import { once } from 'node:events';
-import { type ClientHttp2Session, constants, type ServerHttp2Stream } from 'node:http2';
+import {
+  type ClientHttp2Session,
+  type ClientHttp2Stream,
+  constants,
+  type ServerHttp2Stream,
+} from 'node:http2';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createServer as createTlsServer } from 'node:tls';
@@ -22,6 +27,7 @@ import { openSecurity } from '../../../src-main/etcd/tls/security';
 import { bundleEngine } from '../../support/engine-process';
 import { LyingServer } from '../../support/etcd/lying-server';
 import { untilFreed } from '../../support/garbage';
+import { scaled } from '../../support/matrix';
 import { until } from '../../support/until';
 
 const { status } = Maintenance.method;
@@ -57,17 +63,32 @@ function channelTo(endpoint: string, options?: EtcdChannelOptions): EtcdChannel 
   return channel;
 }
 
-/** The session of a new gRPC client. */
-function sessionTo(address: string): Promise<ClientHttp2Session> {
+/** A new gRPC client, once it is connected. */
+function connectTo(address: string): Promise<{ client: Client; session: ClientHttp2Session }> {
   return new Promise((resolve) => {
-    const client = new Client(address, credentials.createInsecure(), {
+    const client: Client = new Client(address, credentials.createInsecure(), {
       'grpc.enable_http_proxy': 0,
-      [ON_SESSION]: resolve,
+      [ON_SESSION]: (session: ClientHttp2Session) => resolve({ client, session }),
     });
     onTestFinished(() => client.close());
     client.getChannel().getConnectivityState(true);
   });
 }
+
+it('deferResets: the stream of a cancelled call is reset in the next turn of the event loop', async () => {
+  const { client, session } = await connectTo((await hungServer(SETTINGS)).address);
+  const request = vi.spyOn(session, 'request');
+  const same = (bytes: Buffer) => bytes;
+  const call = client.makeUnaryRequest('/a/b', same, same, Buffer.of(), () => undefined);
+  const stream = await until(
+    'the call is sent',
+    () => request.mock.results[0]?.value as ClientHttp2Stream | undefined,
+  );
+  call.cancel();
+  expect(stream.closed).toBe(false);
+  await nextTurn();
+  expect(stream.closed).toBe(true);
+});
 
 it('deferResets: the process survives cancels while a server resets calls that are still being sent', async () => {
   const client = await bundleEngine(new URL('../../support/etcd/cancelling-client.ts', import.meta.url));
@@ -81,18 +102,23 @@ it('deferResets: the process survives cancels while a server resets calls that a
     GLIBC_TUNABLES: 'glibc.malloc.tcache_count=0',
     MallocScribble: '1',
   };
-  const { stdout } = await promisify(execFile)(process.execPath, [client.file, server.endpoint], {
-    env: { ...process.env, ...scribble },
-    // The fault can also be an endless loop that fills the memory.
-    timeout: 25_000,
-    killSignal: 'SIGKILL',
-  });
-  expect(stdout).toBe('4000');
-  expect(server.calls.get('Range')).toBeGreaterThanOrEqual(20);
+  const rounds = scaled(1, 20);
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    [client.file, server.endpoint, String(rounds)],
+    {
+      env: { ...process.env, ...scribble },
+      // The fault can also be an endless loop that fills the memory.
+      timeout: 50_000,
+      killSignal: 'SIGKILL',
+    },
+  );
+  expect(stdout).toBe(String(200 * rounds));
+  expect(server.calls.get('Range')).toBeGreaterThanOrEqual(rounds);
 });
 
 it('deferDestroy: a session is destroyed in the next turn of the event loop', async () => {
-  const session = await sessionTo((await hungServer(SETTINGS)).address);
+  const { session } = await connectTo((await hungServer(SETTINGS)).address);
   session.destroy();
   expect(session.destroyed).toBe(false);
   await nextTurn();
@@ -191,7 +217,7 @@ it('closeSocket: a closed channel frees its socket although the server keeps it 
 
 it('followTraffic: data that arrives counts as the answer to a ping', async () => {
   const { address, sockets } = await hungServer(SETTINGS);
-  const session = await sessionTo(address);
+  const { session } = await connectTo(address);
   const pong = vi.fn();
   session.ping(pong);
   session.request().on('error', () => undefined);

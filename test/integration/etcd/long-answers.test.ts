@@ -44,13 +44,12 @@ describe.concurrent('past its deadline', () => {
     test.expect(current?.value).toHaveLength(BYTES);
   });
 
-  it('a scan does not ask again for a small page that is still arriving', async (test) => {
-    // At this rate the value takes 32 s, and a page has 30 s.
-    const client = await narrowClient(test, BYTES / 32);
+  it('a scan lets a small page go on while it arrives', async (test) => {
+    const client = await narrowClient(test);
     const read = vi.spyOn(client, 'call');
     const { value: page } = await scan(client, [{ key, rangeEnd: Buffer.from('a0') }], test).next();
     test.expect(page?.kvs[0]?.value).toHaveLength(BYTES);
-    test.expect(read).toHaveBeenCalledOnce();
+    test.expect(read.mock.calls.map(([, , options]) => options?.stretches)).toEqual([true]);
   });
 
   it('a write goes on while the old value arrives', async (test) => {

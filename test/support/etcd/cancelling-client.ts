@@ -1,9 +1,9 @@
-/** A process that keeps many calls open to the endpoint in its argument. Calls that end cancel others. It prints how many have ended. */
+/** A process that keeps many calls open to an endpoint, for some rounds; both are its arguments. Calls that end cancel others. It prints how many have ended. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { EtcdChannel } from '../../../src-main/etcd/links/channel';
 
-const [ROUNDS, CALLERS, CALLS] = [20, 20, 10];
+const [CALLERS, CALLS] = [20, 10];
 /** Long requests wait for flow control, so they are still being sent when they end. Bytes. */
 const LONGEST_KEY = 20_000;
 let ended = 0;
@@ -26,9 +26,9 @@ async function round(endpoint: string): Promise<void> {
   channel.dispose();
 }
 
-async function run(endpoint: string): Promise<void> {
-  for (let rounds = 0; rounds < ROUNDS; rounds++) await round(endpoint);
+async function run(endpoint: string, rounds: number): Promise<void> {
+  for (let done = 0; done < rounds; done++) await round(endpoint);
   process.stdout.write(String(ended));
 }
 
-void run(process.argv[2] ?? '');
+void run(process.argv[2] ?? '', Number(process.argv[3]));
