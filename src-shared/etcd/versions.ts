@@ -72,7 +72,7 @@ function patchOf(version: string): number {
 
 /**
  * Whether `version` must take a Raft snapshot of data that `written` wrote. etcd up to 3.5 leaves v2 requests in its log. 3.6 reads
- * them, and 3.7 panics at them (seen with 3.7.3) unless a snapshot comes after them.
+ * them and 3.7.5 skips them, but 3.7.3 panics at them unless a snapshot comes after them.
  */
 export function needsSnapshot(written: string | null, version: string): boolean {
   return written !== null && compareMinors(version, '3.6') === 0 && compareMinors(written, version) < 0;

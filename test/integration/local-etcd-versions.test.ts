@@ -55,13 +55,20 @@ async function dataOf(id: string, version: string): Promise<void> {
   );
 }
 
-/** Lets a node of `to` try the data as if it were of the same version as `from`. */
-async function tried(id: string, to: EtcdFolder, from: EtcdFolder): Promise<void> {
+/**
+ * Runs `to` on the data of `from`, past Quorate's refusal, and returns whether it took the data over. etcd 3.7.5 does that with the
+ * data of 3.4 and 3.5; 3.7.3 panics, and leaves the data as it was.
+ */
+async function forcedOnData(id: string, to: EtcdFolder, from: EtcdFolder): Promise<boolean> {
   fixture.versions.set(binaryOf(to), from.version);
   await clusters.setEtcd(id, binaryOf(to));
   await clusters.start(id);
-  for (const { name } of clusterOf(clusters, id).nodes) await nodeState(clusters, id, name, 'exited');
+  const areAll = (kind: string) => clusterOf(clusters, id).nodes.every(({ state }) => state.kind === kind);
+  await until('all nodes serve, or all have ended', () => areAll('up') || areAll('exited'));
+  const serves = areAll('up');
+  if (serves) await dataOf(id, to.version.replace(/\.\d+$/, ''));
   fixture.versions.set(binaryOf(to), to.version);
+  return serves;
 }
 
 /** Starts the cluster and expects what was written at first. */
@@ -239,11 +246,7 @@ describe('a change of etcd', () => {
     await updateInSteps(await made(from, 3), from, to);
   });
 
-  it.for(
-    of('stepwise')
-      .filter(([, to]) => compareMinors(to, '3.7') === 0)
-      .slice(-1),
-  )(
+  it.for(of('stepwise').slice(-1))(
     'from %s to %s is named as the reason why a node with an old backup cannot recover the cluster',
     async ([, , from, to]) => {
       const id = await made(from, 3);
@@ -255,6 +258,7 @@ describe('a change of etcd', () => {
       await rm(data, { recursive: true });
       await rename(`${data}.backup`, data);
       await expect(clusters.recoverFrom(id, 'n1')).rejects.toMatchObject({ code: 'ETCD_STEPWISE' });
+      expect(clusterOf(clusters, id).recoveryUndone).toBe(false);
       await clusters.recoverFrom(id, 'n2');
       await servesAgain(id);
     },
@@ -290,23 +294,27 @@ describe('a change of etcd', () => {
   );
 
   it.for(of('stepwise'))(
-    'from %s to %s is refused, and undone where an earlier app allowed it',
+    'from %s to %s is refused, and a record that has it anyway leads to the etcd that fits the data',
     async ([, , from, to]) => {
       const id = await made(from, 3);
       await clusters.stop(id);
       await expect(clusters.setEtcd(id, binaryOf(to))).rejects.toMatchObject({ code: 'ETCD_STEPWISE' });
-      // etcd 3.7 ends with a panic over data of 3.5 and older, and leaves it usable.
-      if (compareMinors(to.version, '3.7') === 0) await tried(id, to, from);
+      const isTakenOver = compareMinors(to.version, '3.7') === 0 && (await forcedOnData(id, to, from));
       await fixture.close();
-      // What an earlier app wrote once the processes of the new version existed.
+      // Early builds allowed the change, and recorded no version of the data.
       const file = join(fixture.folder, id, 'cluster.json');
       const record = JSON.parse(await readFile(file, 'utf8')) as { etcd: object; dataVersion?: string };
       record.etcd = { path: binaryOf(to), version: to.version, executable: binaryOf(to) };
       delete record.dataVersion;
       await writeFile(file, JSON.stringify(record));
       clusters = await fixture.open();
-      await expect(clusters.start(id)).rejects.toMatchObject({ code: 'ETCD_STEPWISE' });
-      await clusters.setEtcd(id, binaryOf(from));
+      if (isTakenOver) {
+        // etcd 3.4 would start on that data without a word.
+        await expect(clusters.setEtcd(id, binaryOf(from))).rejects.toMatchObject({ code: 'ETCD_DOWNGRADE' });
+      } else {
+        await expect(clusters.start(id)).rejects.toMatchObject({ code: 'ETCD_STEPWISE' });
+        await clusters.setEtcd(id, binaryOf(from));
+      }
       await servesAgain(id);
     },
   );

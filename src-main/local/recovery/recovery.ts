@@ -73,13 +73,14 @@ export class Recovery {
   /**
    * Goes on with the data of one node. Writes that only the others had are not in the cluster any more, nor are those of the
    * node's last batch interval (100 ms by default) if it crashed: etcd drops what its log does not say was agreed on. Throws NODE_DATA_GONE, NODE_NO_DATA_YET,
-   * RECOVERY_NOT_NEEDED, and RECOVERY_UNDONE when the node does not serve alone; ETCD_DOWNGRADE or ETCD_STEPWISE
-   * when the version of its data explains that.
+   * ETCD_DOWNGRADE, ETCD_STEPWISE or RECOVERY_NOT_NEEDED before anything changes, and RECOVERY_UNDONE when the node does not serve alone.
    */
   async fromNode(node: LocalNode): Promise<void> {
     const { during, forgetAnswers, nodes, refuseData, startAlone, stop } = this.#cluster;
     await during('starting', async (signal) => {
       refuseWithoutData(node, nodes());
+      // The data may be an old backup. etcd is no judge of that: 3.7.3 panics at the data of 3.5, while 3.7.5 takes it over.
+      if (!node.lives) refuseData(minorIn(databaseOf(node.dataFolder)));
       await this.#cluster.refuseUnstartable(node);
       if (await hasQuorum(nodes())) throw new Failure('RECOVERY_NOT_NEEDED', {});
       const tool = await this.#tool();
@@ -102,11 +103,6 @@ export class Recovery {
         const made = await this.#make(database, revision, node, tool);
         await erase(node.dataFolder);
         await move(made, node.dataFolder);
-      }).catch((error: unknown) => {
-        // Checked only after a failure, because the database of a killed node may name an older version than its log.
-        if (isFailure(error) && error.code === 'RECOVERY_UNDONE')
-          refuseData(minorIn(databaseOf(node.dataFolder)));
-        throw error;
       });
     });
   }
