@@ -154,21 +154,6 @@ it('a database whose first meta page is torn is read by its second one', () => {
   expect(readBolt(file, 'cluster', 'clusterVersion')?.toString()).toBe('3.6.0');
 });
 
-it('a value that is too large to parse counts as damage', () => {
-  const write = (bytes: number) => {
-    const page = leaf('downgrade', Buffer.alloc(bytes, '['));
-    page.writeUInt32LE(Math.ceil(bytes / PAGE), 12);
-    writeFileSync(
-      file,
-      withLarge(() => page),
-    );
-  };
-  write(60_000);
-  expect(readBolt(file, 'key', 'downgrade')).toHaveLength(60_000);
-  write(1e6);
-  expect(() => readBolt(file, 'key', 'downgrade')).toThrow();
-});
-
 it('a branch must not mislead, and a page in use must not be free', () => {
   const read = (separator: string, free: bigint) => {
     const branch = Buffer.concat([circle(2n), Buffer.from(separator)]);

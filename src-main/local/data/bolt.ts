@@ -19,8 +19,6 @@ const LEAF = 0x02;
 const MOST_BYTES = 16 * 1024 * 1024;
 /** The most that is read without yielding to the event loop. The file's size is no limit, because it may be sparse. Bytes. */
 const MOST_AT_ONCE = 3 * MOST_BYTES;
-/** A value that is read by its key is at most this large, since callers parse it. Versions and members take a few hundred bytes. */
-export const MOST_VALUE_BYTES = 64 * 1024;
 /** A bucket's value begins with the ID of its root page and a sequence number. */
 const BUCKET_HEADER = 16;
 /** The flag of an entry whose value is a bucket. */
@@ -51,9 +49,7 @@ export function readBolt(path: string, bucket: string, key: string): Buffer | nu
   try {
     const pageAt = pagesOf(descriptor, MOST_AT_ONCE);
     const page = bucketPage(pageAt, bucket);
-    const value = page && search(pageAt, page, Buffer.from(key));
-    if (value && value.length > MOST_VALUE_BYTES) throw new BoltDamaged();
-    return value;
+    return page && search(pageAt, page, Buffer.from(key));
   } finally {
     closeSync(descriptor);
   }

@@ -7,17 +7,8 @@ import { freeBytes } from '../../base/files/free-space';
 import { openRegular } from '../../base/files/regular-file';
 import { mapKey } from '../../base/memory/map-key';
 import { Breather } from '../../base/pace/slices';
-import { Damaged, Fields } from '../../etcd/fields';
-import { MOST_OTHER_FIELDS } from '../../etcd/limits';
-import {
-  allBoltEntries,
-  BoltDamaged,
-  boltEntries,
-  boltSize,
-  hasMoreEntries,
-  MOST_VALUE_BYTES,
-  readBolt,
-} from '../data/bolt';
+import { Fields } from '../../etcd/fields';
+import { allBoltEntries, BoltDamaged, boltEntries, boltSize, hasMoreEntries, readBolt } from '../data/bolt';
 import { hasAuthIn, minorIn } from '../data/data-says';
 
 export interface SnapshotContents {
@@ -49,9 +40,6 @@ const [SECTOR, CHECKSUM] = [512, 32];
 /** A node lists all alarms in its status, and a status with very many is refused. A member raises two at most. */
 const MOST_ALARMS = 50;
 
-/** bbolt grows a file ahead of its pages by this much, and on Windows to twice their size. Bytes. */
-const GROWTH = 16 * 2 ** 20;
-
 /** Whether a file of so many bytes ends with a checksum. A copy of a member's database does not. */
 export function hasChecksum(size: number): boolean {
   return size % SECTOR === CHECKSUM;
@@ -71,10 +59,9 @@ export function contentsOf(
 
 /**
  * Throws SNAPSHOT_NEEDS_ROOM unless the disk of `folder` has room for a database in each of so many nodes, and for one more on
- * its way there. Also throws as `refusePadded`.
+ * its way there. Throws SNAPSHOT_UNUSABLE for a file that is no database.
  */
 export async function refuseWithoutRoom(file: string, folder: string, nodes: number): Promise<void> {
-  await refusePadded(file);
   const size = await orUnusable(file, async () => Math.max((await stat(file)).size, boltSize(file)));
   const [needed, free] = [(nodes + 1) * size, await freeBytes(folder)];
   if (needed <= free) return;
@@ -82,19 +69,11 @@ export async function refuseWithoutRoom(file: string, folder: string, nodes: num
   throw new Failure('SNAPSHOT_NEEDS_ROOM', { path: file, folder, neededMiB, freeMiB });
 }
 
-/** Throws SNAPSHOT_UNUSABLE unless a file is a database of about its size. A sparse file of 20 kB can claim terabytes. */
-function refusePadded(file: string): Promise<void> {
-  return orUnusable(file, async () => {
-    if ((await stat(file)).size > 2 * (boltSize(file) + GROWTH)) throw new BoltDamaged();
-  });
-}
-
 /**
  * Throws SNAPSHOT_UNUSABLE unless a database matches its checksum and its pages form a tree. etcd and its tools trust the pages:
  * where they lead in a circle, etcdutl takes 1 GB more every few seconds. Takes as long as reading the file twice.
  */
 export async function refuseDamaged(file: string, signal?: AbortSignal): Promise<void> {
-  await refusePadded(file);
   await orUnusable(file, () => walk(file, signal), signal);
   if (!(await orUnusable(file, () => matchesChecksum(file, signal), signal)))
     throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
@@ -139,8 +118,7 @@ async function walk(file: string, signal?: AbortSignal): Promise<void> {
 
 /** The ID of a member in hex; null unless it has exactly one. etcd cannot delete a member whose key differs, and would dial it. */
 function idOf(member: Buffer): string | null {
-  const [, id, rest] =
-    /^\{"id":(\d{1,20}),(.*)$/s.exec(member.length > MOST_VALUE_BYTES ? '' : member.toString()) ?? [];
+  const [, id, rest] = /^\{"id":(\d{1,20}),(.*)$/s.exec(member.toString()) ?? [];
   if (id === undefined) return null;
   // Go ignores the case of a name, and takes the last one.
   const names = Object.keys(parseJson(`{${rest ?? ''}`) as object);
@@ -191,8 +169,7 @@ async function read(file: string, mostCounted: number, signal?: AbortSignal): Pr
 function keyIn(entry: Buffer): string | null {
   const fields = new Fields(entry, 0, entry.length);
   let key: Buffer | null = null;
-  for (let count = 0; fields.next(); count++) {
-    if (count === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+  while (fields.next()) {
     // Go cuts a field's number to 32 bits.
     if (fields.no % 2 ** 32 === 1) key = entry.subarray(fields.start, fields.end);
   }

@@ -1,4 +1,4 @@
-import { readdir, readFile, rename, truncate, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { circle, PAGE } from '../../../src-main/local/data/bolt-pages.fixture';
@@ -47,15 +47,6 @@ describe.each(etcdFolders())('a damaged snapshot of etcd $version', (etcd) => {
     await expect(clusters.restore(id, file)).rejects.toMatchObject(refusal);
     await writeFile(file, whole);
     expect(await clusters.lookAtSnapshot(id, file)).toMatchObject({ keys: 0 });
-  });
-
-  it('that is far larger than its pages is refused before it is read or copied', async () => {
-    const padded = `${file}.padded`;
-    await writeFile(padded, whole);
-    await truncate(padded, 2 ** 26);
-    const refusal = { code: 'SNAPSHOT_UNUSABLE', data: { path: padded } };
-    await expect(clusters.lookAtSnapshot(id, padded)).rejects.toMatchObject(refusal);
-    await expect(clusters.restore(id, padded)).rejects.toMatchObject(refusal);
   });
 
   it('that takes the place of the file after its check is not restored', async () => {
