@@ -1,5 +1,3 @@
-import { parseJson } from '@shared/values/json';
-
 /** Larger values are not read, because that cannot be done in slices. Bytes. */
 export const MOST_PARSED = 2 ** 20;
 
@@ -23,7 +21,7 @@ export function fieldOf(path: string): (value: Buffer) => Buffer | null {
 }
 
 function unquoted(string: string): string {
-  return string.includes('\\') ? String(parseJson(string)) : string.slice(1, -1);
+  return string.includes('\\') ? String(JSON.parse(string)) : string.slice(1, -1);
 }
 
 /** Stands for an object among the open lists. */

@@ -1,4 +1,4 @@
-import { isJson, parseJson } from '@shared/values/json';
+import { isJson } from '@shared/values/json';
 
 /** A member of a JSON object: its name, and its value as the original JSON text. */
 interface Member {
@@ -55,5 +55,5 @@ function endOfValue(text: string, from: number): number {
 }
 
 function unescaped(name: string): string {
-  return name.includes('\\') ? String(parseJson(`"${name}"`)) : name;
+  return name.includes('\\') ? String(JSON.parse(`"${name}"`)) : name;
 }

@@ -1,5 +1,4 @@
 import type { LogLevel, LogRow } from '@shared/contract/logs';
-import { parseJson } from '@shared/values/json';
 import { isoMicros, isoMicrosOfSeconds } from './time';
 import { topLevelMembers } from './json-object';
 
@@ -97,7 +96,7 @@ function timeOf(text: string): string | null {
 function stringOf(json: string): string | null {
   if (!json.startsWith('"')) return null;
   if (!json.includes('\\')) return json.slice(1, -1);
-  const value = parseJson(json);
+  const value: unknown = JSON.parse(json);
   return typeof value === 'string' ? value : null;
 }
 

@@ -58,17 +58,6 @@ it('any other value is sent, even above the default limit of etcd', async () => 
 
 const hear = (data: string) => sockets.at(-1)?.dispatchEvent(new MessageEvent('message', { data }));
 
-it('no string of digits in an answer reaches the parser, where it could collide with others', async () => {
-  const { call } = await put(1);
-  await vi.waitFor(() => expect(sent).toHaveLength(1));
-  const { i } = JSON.parse(String(sent[0])) as { i: string };
-  const parse = vi.spyOn(JSON, 'parse');
-  onTestFinished(() => parse.mockRestore());
-  hear(JSON.stringify({ i, p: { b: { json: { revision: '525522' } } } }));
-  expect(await call).toEqual({ revision: '525522' });
-  expect(parse.mock.calls.map(([text]) => text.includes('"525522"'))).toEqual([false]);
-});
-
 describe('on a slow link', () => {
   function answerPing(): void {
     const { i } = JSON.parse(String(sent.at(-1))) as { i: string };

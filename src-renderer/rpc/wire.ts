@@ -1,7 +1,6 @@
 import { RPCLink } from '@orpc/client/message-port';
 import { type Base64, portableBase64 } from '@shared/base64';
 import { wireWith } from '@shared/contract/base/bytes';
-import { parseJson } from '@shared/values/json';
 import type { Transport } from './session';
 
 /** Since Chrome 140. */
@@ -50,16 +49,13 @@ interface Channel {
   addEventListener(type: 'message' | 'close', listener: (event: object) => void): void;
 }
 
-/**
- * Calls the engine over a channel. Its messages carry other people's keys and values, so `parseJson` reads them.
- * Only the library's link for ports takes messages that are already parsed, so sockets use it too.
- */
+/** Calls the engine over a channel. The library's link for ports serves sockets too, because both carry the same JSON. */
 export function linkOver(channel: Channel, send: (message: string) => void): Transport['link'] {
   const on = (type: string, listener: (event?: { data: unknown }) => void) => {
     if (type === 'close') channel.addEventListener(type, () => listener());
     else
       channel.addEventListener('message', (event) => {
-        if ('data' in event) listener({ data: parseJson(String(event.data)) });
+        if ('data' in event) listener({ data: JSON.parse(String(event.data)) as unknown });
       });
   };
   return new RPCLink({

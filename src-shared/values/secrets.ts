@@ -1,5 +1,3 @@
-import { parseJson } from './json';
-
 /** Stands for a secret of any length. */
 export const MASK = '••••••••';
 
@@ -109,7 +107,7 @@ function secretsInJson(
     return depth < DEEPEST && Object.values(part).every((each) => visit(each, depth + 1));
   }
   try {
-    const whole = parseJson(text);
+    const whole: unknown = JSON.parse(text);
     const secrets = visit(whole, 0) ? found.flat() : null;
     return secrets && secrets.length <= MOST_ENTRIES
       ? { whole, secrets: [...new Set(secrets)].map(fieldsOf) }

@@ -1,5 +1,4 @@
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import { parseJson } from '@shared/values/json';
 
 /** Little enough to be packed or unpacked without holding up the engine. */
 const PAGE_BYTES = 48 * 1024;
@@ -15,7 +14,7 @@ export class Page<T> {
     if (Array.isArray(this.#content)) return this.#content;
     const known = this.#unpacked?.deref();
     if (known) return known;
-    const items = parseJson(inflateRawSync(this.#content).toString()) as readonly T[];
+    const items = JSON.parse(inflateRawSync(this.#content).toString()) as readonly T[];
     this.#unpacked = new WeakRef(items);
     return items;
   }

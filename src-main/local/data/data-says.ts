@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareMinors, minorOf } from '@shared/etcd/versions';
-import { parseJson } from '@shared/values/json';
 import { boltEntries, boltSize, lastBoltKey, readBolt } from './bolt';
 
 /** What the data folders of a cluster tell about the version that wrote them. */
@@ -32,7 +31,7 @@ export function dataSays(folders: readonly string[]): DataSays {
 export function goesDownTo(minor: string, file: string): boolean {
   try {
     const text = readBolt(file, 'cluster', 'downgrade')?.toString() ?? '{}';
-    const { enabled, 'target-version': target } = parseJson(text) as Readonly<Record<string, unknown>>;
+    const { enabled, 'target-version': target } = JSON.parse(text) as Readonly<Record<string, unknown>>;
     return enabled === true && target === `${minor}.0`;
   } catch {
     return false;

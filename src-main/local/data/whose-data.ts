@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { parseJson } from '@shared/values/json';
 import { boltEntries, readBolt } from './bolt';
 import { databaseOf } from './data-says';
 import { idIn } from './wal';
@@ -29,7 +28,7 @@ export function allPeerUrlsIn(dataFolder: string): readonly string[] {
 }
 
 function urlsOf(member: Buffer): string[] {
-  const { peerURLs } = parseJson(member.toString()) as { readonly peerURLs?: unknown };
+  const { peerURLs } = JSON.parse(member.toString()) as { readonly peerURLs?: unknown };
   return Array.isArray(peerURLs) ? peerURLs.map(String) : [];
 }
 

@@ -9,7 +9,6 @@ import {
 } from '@shared/contract/moments';
 import { type LogLine, logLine, type RecordingHead, recordingHead } from '@shared/contract/timeline';
 import { LATEST } from '@shared/micros';
-import { parseJson } from '@shared/values/json';
 import * as v from 'valibot';
 import { Failure } from '../../base/failure';
 import { onDisk } from '../../base/files/file-failure';
@@ -111,7 +110,7 @@ export async function parseRecording(chunks: Chunks, path: string, signal?: Abor
   };
   const damaged = (cause?: unknown) => new Failure('RECORDING_DAMAGED', { path, line: read.line }, { cause });
   const take = (text: string) => {
-    const [kind, data] = v.parse(item, parseJson(text));
+    const [kind, data] = v.parse(item, JSON.parse(text));
     const each = v.parse(schemas[kind], data, { abortEarly: true });
     const alike: (typeof each)[] = items[kind];
     const last = alike.at(-1);

@@ -1,5 +1,4 @@
 import type { LogRow } from '@shared/contract/logs';
-import { parseJson } from '@shared/values/json';
 
 /** Characters of a line that its row draws: more never fits, and a line can have 65,536. */
 const DRAWN = 600;
@@ -30,7 +29,7 @@ function shortValue(json: string): string {
 export function prettyValue(json: string): string {
   if (/^[[{]/.test(json) && /\d{16}/.test(json)) return json;
   try {
-    const value = parseJson(json);
+    const value: unknown = JSON.parse(json);
     if (typeof value === 'string') return value;
     return typeof value === 'object' && value !== null ? JSON.stringify(value, null, 2) : json;
   } catch {

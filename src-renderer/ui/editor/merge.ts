@@ -43,10 +43,8 @@ const isSame = (some: readonly string[], other: readonly string[]) =>
 function keptLines(base: readonly string[], side: readonly string[]): Int32Array {
   const letters = new Map<string, string>();
   const letterOf = (line: string) => {
-    // V8 may hash a string of digits without a seed, so such lines could all collide.
-    const key = ` ${line}`;
-    if (!letters.has(key)) letters.set(key, String.fromCharCode(letters.size % LETTERS));
-    return letters.get(key);
+    if (!letters.has(line)) letters.set(line, String.fromCharCode(letters.size % LETTERS));
+    return letters.get(line);
   };
   const changes = limitedDiff(base.map(letterOf).join(''), side.map(letterOf).join(''));
   const kept = new Int32Array(base.length + 1).fill(-1);
