@@ -3,12 +3,12 @@ import { hexId } from '../etcd/ids';
 import { expectedAt } from './expiry';
 import type { TrackedLease } from './tracked-lease';
 
-/** The row of a lease at an instant of the engine's clock. */
+/** The row of a lease. `now` is the reading of the monotonic clock that tracks its expiry. */
 export function rowOf(
   { id, expiry, grantedTtl, keys, firstKey }: TrackedLease,
   keepAlive: KeepAliveState | null,
-  at: number,
+  now: number,
 ): LeaseRow {
-  const life = expiry && grantedTtl !== null ? { grantedTtl, remainingMs: expectedAt(expiry) - at } : null;
-  return { id: hexId(id), life, at, keys, firstKey, keepAlive };
+  const life = expiry && grantedTtl !== null ? { grantedTtl, remainingMs: expectedAt(expiry) - now } : null;
+  return { id: hexId(id), life, at: Date.now(), keys, firstKey, keepAlive };
 }

@@ -5,7 +5,7 @@ export function engineNow(): number {
   return Date.now() + aheadMs;
 }
 
-/** The engine's clock showed `told` during a call that has just ended and took `tookMs`. The estimate moves only as far as it must. */
+/** Corrects the estimate after a call that took `tookMs`, during which the engine's clock read `told`. It moves only as far as it must. */
 export function setEngineClock(told: number, tookMs: number): void {
   const least = told - Date.now();
   aheadMs = Math.min(Math.max(aheadMs, least), least + Math.ceil(tookMs) + 1);

@@ -54,7 +54,7 @@ export const leaseRow = v.object({
       remainingMs: v.number(),
     }),
   ),
-  /** The engine's clock when the row was made: milliseconds, monotonic, with an arbitrary start. */
+  /** The engine's time of day when the row was made, in milliseconds since 1970. */
   at: v.number(),
   /** The number of attached keys: null until asked for, `denied` when the user may not read them all, `too-large` when they take too many bytes. */
   keys: v.nullable(v.union([count, v.picklist(['denied', 'too-large'])])),

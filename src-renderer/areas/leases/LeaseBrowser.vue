@@ -36,7 +36,7 @@ void recogniseStore(connection);
 const stopped = useStoppedCluster();
 const leases = useLeases();
 const clock = useLeaseClock();
-const { name, list, columns, active, choose } = useLeaseList(clock);
+const { name, list, columns, active, choose } = useLeaseList();
 const { length, version, stale, error } = list;
 const toolbar = useTemplateRef<{ readonly focusSearch: () => void }>('toolbar');
 const lines = useTemplateRef<{ readonly focus: () => void }>('lines');

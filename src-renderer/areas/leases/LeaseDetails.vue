@@ -3,7 +3,7 @@ import { leaseText } from '@shared/lease-id';
 import { Copy, HeartPulse, RotateCw, Square, Trash2, X } from '@lucide/vue';
 import type { LeaseRow } from '@shared/contract/leases';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { computed, watch } from 'vue';
+import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import type { Actions } from '../../actions/use-actions';
 import { failureText } from '../../i18n/failure-text';
@@ -41,7 +41,6 @@ const followed = useLiveOf(
 );
 const state = followed.state;
 const row = computed<LeaseRow | null>(() => (state.value?.kind === 'here' ? state.value.row : null));
-watch(row, (now) => now && clock.heard([now]), { flush: 'sync' });
 const remaining = computed(() => row.value && clock.remaining(row.value));
 
 /** An open list keeps its keys when etcd refuses them, so a change of the permission opens another one. */

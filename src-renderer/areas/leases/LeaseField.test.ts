@@ -28,7 +28,7 @@ vi.mock('../../connection/current', () => ({ useConnection: () => shown }));
 enableAutoUnmount(afterEach);
 beforeEach(() => {
   setActivePinia(createPinia());
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance', 'Date'] });
   calls.look.mockResolvedValue();
   rows.value = [lease('694da209a43e8603', 3_605_000, 'denied'), lease('7b', 42_300, 3)];
 });
@@ -38,7 +38,7 @@ function lease(id: string, remainingMs: number, keys: LeaseRow['keys']): LeaseRo
   return {
     id,
     life: { grantedTtl: 7200, remainingMs },
-    at: performance.now(),
+    at: Date.now(),
     keys,
     firstKey: null,
     keepAlive: null,

@@ -29,7 +29,7 @@ const clock = useLeaseClock();
 /** More would not be read through. */
 const MOST = 50;
 const search = ref<string | null>(null);
-const { list, row } = useLeaseRows(clock, () => {
+const { list, row } = useLeaseRows(() => {
   const { connection } = leases;
   // By ID, so that no row moves under the pointer; the latest come first, mostly.
   return connection && search.value !== null

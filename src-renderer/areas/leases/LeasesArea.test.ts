@@ -47,7 +47,7 @@ vi.mock('../../ui/clipboard', () => ({ copyText: copied }));
 enableAutoUnmount(afterEach);
 beforeEach(() => {
   setActivePinia(createPinia());
-  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance', 'Date'] });
   toast.mockReset();
   copied.mockReset();
   for (const call of [calls.look, calls.keepAlive, calls.stopKeepAlive]) call.mockResolvedValue();
@@ -65,7 +65,7 @@ function lease(id: string, remainingMs: number, more: Partial<LeaseRow> = {}): L
   return {
     id,
     life: { grantedTtl, remainingMs },
-    at: performance.now(),
+    at: Date.now(),
     keys: 0,
     firstKey: null,
     keepAlive: null,

@@ -3,17 +3,16 @@ import { ref, watch } from 'vue';
 import { engine } from '../../rpc/engine';
 import { useLeaseColumns } from './columns';
 import { useLeaseRows } from './lease-rows';
-import type { LeaseClock } from './time/clock';
 import { useLeases } from './store';
 
 /**
  * The window on the list of leases. The selection is a lease, not a row, so it follows the lease when the
  * order changes.
  */
-export function useLeaseList(clock: LeaseClock) {
+export function useLeaseList() {
   const leases = useLeases();
   const columns = useLeaseColumns();
-  const { name, list, row } = useLeaseRows(clock, () => {
+  const { name, list, row } = useLeaseRows(() => {
     const { connection, search } = leases;
     const { by, descending } = columns.sort.value ?? { by: 'remaining', descending: false };
     const sort = leaseSorts.find((each) => each === by) ?? 'remaining';

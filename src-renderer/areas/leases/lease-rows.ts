@@ -2,14 +2,13 @@ import type { LeaseRow, LeasesQuery } from '@shared/contract/leases';
 import { engine } from '../../rpc/engine';
 import { type ListWindow, useList } from '../../rpc/list';
 import { randomName } from '../../rpc/wire';
-import type { LeaseClock } from './time/clock';
 import { useSight } from './sight';
 
 /**
  * A list of leases whose drawn rows are kept up to date, until the effect scope ends; no list while `query` returns
- * null. `clock` hears of the rows, and counts them down.
+ * null.
  */
-export function useLeaseRows(clock: LeaseClock, query: () => Omit<LeasesQuery, 'list'> | null) {
+export function useLeaseRows(query: () => Omit<LeasesQuery, 'list'> | null) {
   const name = randomName();
   const sight = useSight((from, to) => engine.leases.look({ list: name, from, to }));
   let view = '';
@@ -18,7 +17,6 @@ export function useLeaseRows(clock: LeaseClock, query: () => Omit<LeasesQuery, '
       open: (now, options) => engine.leases.open(now, options),
       rows: async (input, options) => {
         const answer = await engine.leases.rows(input, options);
-        clock.heard(answer.rows);
         if (input.view !== view) sight.again();
         view = input.view;
         return answer;

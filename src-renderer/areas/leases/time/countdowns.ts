@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { computed, type ComputedRef, type EffectScope, effectScope, nextTick, watch } from 'vue';
+import { computed, type ComputedRef, type EffectScope, effectScope, nextTick } from 'vue';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
 import { useLeaseClock } from './clock';
@@ -22,7 +22,6 @@ function start(connection: ConnectionRef, id: string): Countdown {
       (to, signal) => engine.leases.lease(to, { signal }),
     );
     const row = computed(() => (state.value?.kind === 'here' ? state.value.row : null));
-    watch(row, (now) => now && clock.heard([now]), { flush: 'sync', immediate: true });
     return computed(() => row.value && leftText(clock.remaining(row.value)));
   });
   return { scope, text, users: 0 };
