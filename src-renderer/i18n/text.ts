@@ -1,9 +1,10 @@
 import type { Leaves } from '@shared/language';
+import { pluralRule } from '@shared/plural';
 import { shown } from '@shared/visible-text';
 import { createI18n } from 'vue-i18n';
 import { language, type Texts, texts } from './language';
 
-/** Where a text stands: the names on the way to it, with dots between, such as `keys.tree.folder`. */
+/** The path of a text, such as `keys.tree.folder`. */
 export type TextKey = Leaves<Texts>;
 
 /** The keys of the texts in one group: `TextsIn<'keys.create'>` has `title` in it. */
@@ -13,10 +14,10 @@ export type TextsIn<Group extends string> = TextKey extends infer Key
     : never
   : never;
 
-/** What stands in the braces of a text, by name. */
+/** The values for a text's placeholders, by name. */
 export type Named = Readonly<Record<string, unknown>>;
 
-/** A text that is still to be said: its key, and what stands in its braces. */
+/** A text that is not yet translated: its key, and the values for its placeholders. */
 export interface Words {
   readonly key: TextKey;
   readonly named: Named;
@@ -26,13 +27,14 @@ const { t: translate, n: figure } = createI18n({
   legacy: false,
   locale: language,
   messages: { [language]: texts },
+  pluralRules: { [language]: pluralRule(language) },
 }).global;
 
 /**
  * The text of a key in the window's language. A key that does not exist does not compile; one that is put together in a
  * template literal is checked for each value that the part in it can have.
  *
- * @param named What stands in its braces.
+ * @param named The values for its placeholders.
  * @param count Chooses between plural forms; it is `{n}` in the text, with thousands separators, unless `named` says otherwise.
  */
 export function t(key: TextKey, named?: Named, count?: number): string {
@@ -52,7 +54,7 @@ function plain(key: TextKey): string {
   return text;
 }
 
-/** What stands in the braces may be text of others. */
+/** A placeholder's value may come from a server, so its invisible characters are written out. */
 function shownAll(named: Named): Named {
   return Object.fromEntries(Object.entries(named).map(([name, value]) => [name, shown(value)]));
 }

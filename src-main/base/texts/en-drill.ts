@@ -2,8 +2,9 @@ import type { DrillNote, DrillProblem } from '@shared/contract/drills';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { Span } from '@shared/contract/timeline';
 import { notes } from '@shared/story/en-notes';
-import { wording } from './en-story';
+import { plural, wording } from './en-story';
 
+const nodeCount = (count: number) => plural('{n} node | {n} nodes', count);
 const answer = (isAnswered: boolean) => (isAnswered ? 'answered' : 'not answered');
 
 /** Explains the failures that a drill's script or this machine can cause. The window explains the rest. */
@@ -78,9 +79,9 @@ Built in: ${ids.join(', ')}`,
     readonly nodes: number;
     readonly etcd: string;
     readonly startedAt: string;
-  }) => `${nodes} nodes of etcd ${etcd}, started ${startedAt.slice(0, 19).replace('T', ' at ')} UTC.`,
+  }) => `${nodeCount(nodes)} of etcd ${etcd}, started ${startedAt.slice(0, 19).replace('T', ' at ')} UTC.`,
   changedTo: (nodes: number, etcd: string) =>
-    `During the drill, the cluster was changed to ${nodes} ${nodes === 1 ? 'node' : 'nodes'} of etcd ${etcd}.`,
+    `During the drill, the cluster was changed to ${nodeCount(nodes)} of etcd ${etcd}.`,
   revokedHint:
     'etcd does not report whether a lease expired or was revoked. If somebody revoked a lease during the drill, that is not etcd’s fault.',
   promiseTitles: ['Promise', 'Outcome', 'Checked', 'Wrong'],

@@ -1,14 +1,16 @@
+import { pluralIn } from '@shared/plural';
 import story from '@shared/story/en';
 import type { Wording } from '@shared/story/sentences';
+
+/** Picks the English form of "one | other" that fits a count, and fills in `{n}`. */
+export const plural = pluralIn('en');
 
 const figure = (value: number) => Number(value.toPrecision(3));
 
 /** How a report writes stories. Times are UTC, as in its head. */
 export const wording: Wording = {
   t: (key, named = {}, count = 0) => {
-    const forms = String(key.split('.').reduce(partOf, { story })).split(' | ');
-    // Two forms are for one and for several; three begin with the one for none.
-    const form = forms[forms.length === 2 ? Number(count !== 1) : Math.min(count, forms.length - 1)] ?? key;
+    const form = plural(String(key.split('.').reduce(partOf, { story })), count);
     return form.replace(/\{(\w+)\}/g, (_, name: string) => String(named[name]));
   },
   inTurn: (sentences) => sentences.join(' '),

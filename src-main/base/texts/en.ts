@@ -1,6 +1,7 @@
 import type { FileAction } from '@shared/contract/base/reasons';
 import type { Risk } from '../host';
 import { drill } from './en-drill';
+import { plural } from './en-story';
 
 /** What the system may refuse, as it stands after "may not". */
 const actions: Readonly<Record<FileAction, string>> = {
@@ -27,7 +28,7 @@ interface Locked {
 
 /** Clusters by their names, as the subject of a sentence. */
 const clusters = (names: readonly string[]) =>
-  `${names.length === 1 ? 'the cluster' : 'the clusters'} ${new Intl.ListFormat('en-GB').format(names)}`;
+  `${plural('the cluster | the clusters', names.length)} ${new Intl.ListFormat('en-GB').format(names)}`;
 
 interface Running {
   readonly ending: readonly string[];
@@ -86,9 +87,9 @@ export const en = {
     risk: (risk: Risk): string => {
       switch (risk.kind) {
         case 'jobs':
-          return `${risk.count === 1 ? 'A job is' : `${risk.count} jobs are`} still changing keys or leases. Quitting leaves that work half done.`;
+          return `${plural('A job is | {n} jobs are', risk.count)} still changing keys or leases. Quitting leaves that work half done.`;
         case 'commands':
-          return `${risk.count === 1 ? 'A terminal is' : `${risk.count} terminals are`} still running a command. Quitting ends every command.`;
+          return `${plural('A terminal is | {n} terminals are', risk.count)} still running a command. Quitting ends every command.`;
         case 'lastCopies':
           return (
             `Data files of ${clusters(risk.names)} were deleted, so the running etcd may have the last copy of some keys. ` +
