@@ -47,8 +47,9 @@ type Expected = 'value' | 'firstValue' | 'name' | 'firstName' | 'colon' | 'after
 /**
  * Formats JSON (RFC 8259), a text or its UTF-8, with two spaces per level. Changes only whitespace between tokens:
  * long numbers, escapes, duplicate names and their order stay, which `JSON.parse` would not keep. Handles any depth.
- * Half a surrogate pair becomes U+FFFD, as in a saved value. Works on bytes, which takes half as long as on a text:
- * 25 ms for 1.4 MB, measured beside other work.
+ * Half a surrogate pair becomes U+FFFD, as in a saved value.
+ * It runs whenever a JSON value opens, and is written by hand for speed: on 1.5 MiB, jsonc-parser's formatter takes nine
+ * times as long, and a formatter on its scanner four times.
  */
 export function formatJson(of: string | Uint8Array): FormattedJson {
   const json = typeof of === 'string' ? encoder.encode(of) : of;
