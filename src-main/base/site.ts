@@ -47,7 +47,7 @@ export async function readSite(folder: string): Promise<ReadonlyMap<string, Site
 
 /**
  * Headers for everything that a window loads. Scripts come from the app only; `inlineScript` is the hash of one
- * that may be inline. A worker's code comes only from such a script, because a browser checks no hash of a worker's file.
+ * that may be inline. No worker may run, because a browser checks no hash of a worker's file.
  * Styles may be inline, because the component library sets positions that way. `connect` lists where the page may connect to.
  */
 export function pageHeaders(connect: string, inlineScript?: string): Record<string, string> {
@@ -55,7 +55,7 @@ export function pageHeaders(connect: string, inlineScript?: string): Record<stri
     'content-security-policy': [
       "default-src 'none'",
       inlineScript === undefined ? "script-src 'self'" : `script-src 'self' '${inlineScript}'`,
-      'worker-src blob:',
+      "worker-src 'none'",
       "style-src 'self' 'unsafe-inline'",
       "img-src 'self' data:",
       "font-src 'self' data:",

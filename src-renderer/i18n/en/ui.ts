@@ -69,7 +69,6 @@ export default {
     showAll: 'Show all lines',
     showChanges: 'Show changes only',
   },
-  /** The editor's own words; $ is a number. */
   find: {
     label: 'Find in the text',
     text: 'Find',
@@ -82,18 +81,15 @@ export default {
     replace: 'Replace',
     replaceAll: 'Replace all',
     close: 'Close the search',
-    current: 'Match on line {line}: {text}',
+    current: 'Match',
+    onLine: 'on line',
     replaced: 'Replaced {n} match. | Replaced {n} matches.',
     notes: {
-      searching: 'Searching…',
       none: 'No matches.',
-      cut: 'Next and Previous reach only the first million matches.',
       invalid: 'This is not a valid regular expression, or it is too long.',
-      tooSlow: 'The search took too long and was stopped. Try a simpler or shorter one.',
-      tooLarge: 'Nothing was replaced, because the text would grow too much.',
-      failed: 'The browser could not run this search. Try a simpler or shorter one.',
     },
   },
+  /** The editor's own words; $ is a number. */
   editor: {
     unixTime: 'As a Unix time: {time} UTC',
     moreAccents: 'More accents or joined characters, which are not drawn',

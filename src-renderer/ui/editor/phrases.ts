@@ -3,6 +3,8 @@ import { t, type TextKey } from '../../i18n/text';
 /** CodeMirror's own words, by its names for them, and ours. */
 const names: Readonly<Record<string, TextKey>> = {
   close: 'ui.editor.close',
+  'current match': 'ui.find.current',
+  'on line': 'ui.find.onLine',
   'Go to line': 'ui.editor.goToLine',
   go: 'ui.editor.go',
   'folded code': 'ui.editor.folded',

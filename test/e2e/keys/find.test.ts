@@ -19,11 +19,9 @@ beforeAll(async () => {
   await putAll(endpoint, [
     ['words', 'one=1 two=2 three=3 four=4'],
     ['paths', 'C:\\new\r\nC:\\new\r\n'],
+    ['binary', Buffer.from('word\xff', 'latin1')],
     ['counted', 'x x x'],
     ['colours', '{"a": "word", "b": "word"}'],
-    ['backtracks', `${'a'.repeat(60)}!`],
-    ['letters', 'a'.repeat(100_000)],
-    ['repeats', 'a'.repeat(1_400_000)],
   ]);
   await keys.open();
 });
@@ -79,6 +77,7 @@ it('takes a plain query and its replacement as they are, also from the selection
   await field('Replace with').fill('D:\\new\\temp');
   await click('Replace all');
   await expect.poll(() => keys.value.innerText()).toMatch(/^D:\\new\\temp/);
+  expect(await keys.value.locator('.cm-return').count()).toBe(2);
 });
 
 it('says how many matches it replaced, and undoes that while a button has the focus', async () => {
@@ -141,34 +140,16 @@ it.each(['dark', 'light'] as const)('keeps matches readable in the %s theme', as
   await expect.poll(async () => Math.min(...(await contrasts()))).toBeGreaterThanOrEqual(4.5);
 });
 
-it('stops a regular expression that never ends, and the user goes on editing', async () => {
-  await findIn('backtracks', '(a+)+$');
-  await click('Regular expression');
-  for (const name of ['Next', 'Previous', 'Replace', 'Replace all']) await click(name);
-  await keys.value.press('Control+End');
-  await keys.page.keyboard.type('?');
-  await expect.poll(note).toContain('took too long');
-  expect(await keys.value.innerText()).toBe(`${'a'.repeat(60)}!?`);
-  await field('Find').fill('!.');
-  await expect.poll(marked).toEqual(['!?']);
-});
-
-it('answers a long query that repeats itself, and replaces a million matches', async () => {
-  await findIn('repeats', `${'a'.repeat(5000)}b${'a'.repeat(5000)}`);
-  await field('Find').press('Enter');
-  await expect.poll(note).toMatch(/took too long|No matches/);
-  await field('Find').fill('a');
-  await expect.poll(note).toContain('first million');
-  await field('Replace with').fill('b');
-  await click('Replace all');
-  await expect.poll(note).toBe('Replaced 1,400,000 matches.');
-  expect(await keys.value.innerText()).toMatch(/^bbb/);
-});
-
-it('a replacement may fill the text with control characters, which are drawn as dots', async () => {
-  await findIn('letters', 'a');
-  await field('Replace with').fill('\u200b');
-  await click('Replace all');
-  await expect.poll(note).toBe('Replaced 100,000 matches.');
-  await keys.value.getByTitle('drawn as dots').first().waitFor();
+it('offers no replacing in a text that is read-only', async () => {
+  await keys.show('binary');
+  await keys.page.getByRole('radio', { name: 'Text' }).click();
+  await keys.value.press('Control+f');
+  await field('Find').fill('word');
+  await expect.poll(marked).toEqual(['word']);
+  expect(
+    await bar()
+      .getByRole('button', { name: /^Replace/ })
+      .count(),
+  ).toBe(0);
+  expect(await field('Replace with').count()).toBe(0);
 });

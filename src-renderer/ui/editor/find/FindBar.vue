@@ -1,24 +1,33 @@
 <script setup lang="ts">
 import { CaseSensitive, ChevronDown, ChevronUp, Regex, WholeWord, X } from '@lucide/vue';
 import { computed } from 'vue';
-import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../buttons/UiButton.vue';
 import UiIconButton from '../../buttons/UiIconButton.vue';
 import UiTextInput from '../../form/UiTextInput.vue';
-import type { Search } from './search';
+import type { Query } from './query';
 
 /** The fields and buttons of an editor's search. */
-const { search, readonly } = defineProps<{ search: Search; readonly: boolean }>();
-const emit = defineEmits<{ close: [] }>();
-const { query, replacement, note, replaced } = search;
+const { query, note, replaced, readonly } = defineProps<{
+  query: Query;
+  note: 'invalid' | 'none' | null;
+  /** How many matches the last change replaced. */
+  replaced: number;
+  readonly: boolean;
+}>();
+const emit = defineEmits<{
+  change: [change: Partial<Query>];
+  next: [];
+  previous: [];
+  replace: [];
+  replaceAll: [];
+  close: [];
+}>();
 
 const status = computed(() => {
-  const count = replaced.value;
-  const done = count > 0 ? t('ui.find.replaced', {}, count) : '';
   // After a replacement, "No matches." would read as a failure.
-  if (note.value === null || (done && note.value === 'none')) return done;
-  return inTurn([done, t(`ui.find.notes.${note.value}`)]);
+  if (replaced > 0) return t('ui.find.replaced', {}, replaced);
+  return note === null ? '' : t(`ui.find.notes.${note}`);
 });
 
 const switches = [
@@ -38,9 +47,9 @@ const switches = [
           :label="t('ui.find.text')"
           :placeholder="t('ui.find.text')"
           :invalid="note === 'invalid'"
-          @update:model-value="search.setQuery({ text: $event })"
-          @keydown.enter.exact.prevent="search.next()"
-          @keydown.enter.shift.prevent="search.previous()"
+          @update:model-value="emit('change', { text: $event })"
+          @keydown.enter.exact.prevent="emit('next')"
+          @keydown.enter.shift.prevent="emit('previous')"
         />
       </div>
       <UiIconButton
@@ -49,10 +58,10 @@ const switches = [
         :icon="icon"
         :label="t(`ui.find.${name}`)"
         :pressed="query[name]"
-        @click="search.setQuery({ [name]: !query[name] })"
+        @click="emit('change', { [name]: !query[name] })"
       />
-      <UiIconButton :icon="ChevronUp" :label="t('ui.find.previous')" @click="search.previous()" />
-      <UiIconButton :icon="ChevronDown" :label="t('ui.find.next')" @click="search.next()" />
+      <UiIconButton :icon="ChevronUp" :label="t('ui.find.previous')" @click="emit('previous')" />
+      <UiIconButton :icon="ChevronDown" :label="t('ui.find.next')" @click="emit('next')" />
       <p class="px-1 text-xs text-ink-muted" role="status">
         {{ status }}
       </p>
@@ -60,15 +69,16 @@ const switches = [
     <div v-if="!readonly" class="flex flex-wrap items-center gap-1">
       <div class="w-56 max-w-full">
         <UiTextInput
-          v-model="replacement"
+          :model-value="query.replacement"
           mono
           :label="t('ui.find.replaceWith')"
           :placeholder="t('ui.find.replaceWith')"
-          @keydown.enter.exact.prevent="search.replace()"
+          @update:model-value="emit('change', { replacement: $event })"
+          @keydown.enter.exact.prevent="emit('replace')"
         />
       </div>
-      <UiButton @click="search.replace()">{{ t('ui.find.replace') }}</UiButton>
-      <UiButton @click="search.replaceAll()">{{ t('ui.find.replaceAll') }}</UiButton>
+      <UiButton @click="emit('replace')">{{ t('ui.find.replace') }}</UiButton>
+      <UiButton @click="emit('replaceAll')">{{ t('ui.find.replaceAll') }}</UiButton>
     </div>
     <div class="absolute top-1.5 right-1.5">
       <UiIconButton :icon="X" :label="t('ui.find.close')" @click="emit('close')" />

@@ -1,145 +1,135 @@
 import { historyKeymap } from '@codemirror/commands';
-import { type Extension, StateEffect, StateField } from '@codemirror/state';
 import {
-  type Command,
-  Decoration,
-  type DecorationSet,
-  type EditorView,
-  getPanel,
-  keymap,
-  type Panel,
-  runScopeHandlers,
-  showPanel,
-  ViewPlugin,
-  type ViewUpdate,
-} from '@codemirror/view';
-import { literalSource } from '@shared/literal-source';
+  closeSearchPanel,
+  findNext,
+  findPrevious,
+  getSearchQuery,
+  openSearchPanel,
+  search,
+  searchPanelOpen,
+  setSearchQuery,
+} from '@codemirror/search';
+import { type EditorState, type Extension, StateEffect, StateField } from '@codemirror/state';
+import { type Command, type EditorView, keymap, type Panel, runScopeHandlers } from '@codemirror/view';
 import { h, render } from 'vue';
 import FindBar from './FindBar.vue';
-import type { Matches, Query } from './matching';
-import { matchesIn } from './places';
-import { matchesChanged, Search } from './search';
+import { type Query, replacementsIn, searchQueryOf, textToFind } from './query';
 
-/** Each mark is an element to lay out. With more in sight, only the selection shows a match. */
-const MOST_MARKS = 2000;
 /** A longer selection does not become the query. Characters. */
-const LONGEST_TAKEN = 100;
+const MAX_SELECTION = 100;
 
-const mark = Decoration.mark({ class: 'cm-searchMatch' });
-const selectedMark = Decoration.mark({ class: 'cm-searchMatch cm-searchMatch-selected' });
-
-function marksOf({ visibleRanges, state }: EditorView, matches: Matches): DecorationSet {
-  const places = visibleRanges.flatMap((range) => matchesIn(matches, range, MOST_MARKS + 1));
-  if (places.length > MOST_MARKS) return Decoration.none;
-  const { main } = state.selection;
-  // A match that spans a fold is in two ranges.
-  const marks = places
-    .filter(({ from, to }, at) => from < to && from !== places[at - 1]?.from)
-    .map(({ from, to }) => (from === main.from && to === main.to ? selectedMark : mark).range(from, to));
-  return Decoration.set(marks);
-}
-
-const setOpen = StateEffect.define<boolean>();
-const isOpen = StateField.define<boolean>({
-  create: () => false,
-  update: (before, { effects }) => effects.findLast((effect) => effect.is(setOpen))?.value ?? before,
-  provide: (field) => showPanel.from(field, (shown) => (shown ? bar : null)),
+const queryChanged = StateEffect.define<Query>();
+/** What the user typed. The library holds the pattern that is made of it. */
+const queryField = StateField.define<Query>({
+  create: () => ({ text: '', replacement: '', matchCase: false, regexp: false, byWord: false }),
+  update: (query, { effects }) => effects.findLast((effect) => effect.is(queryChanged))?.value ?? query,
 });
 
-const finder = ViewPlugin.define(
-  (view) => ({
-    search: new Search(view),
-    marks: Decoration.none,
-    update({ state, changes, docChanged, transactions }: ViewUpdate) {
-      const isShown = state.field(isOpen);
-      if (isShown && docChanged) this.search.restart();
-      const isOutdated = transactions.some(({ effects }) => effects.some((each) => each.is(matchesChanged)));
-      if (this.search.matches) this.marks = marksOf(view, this.search.matches);
-      // While the user types, the old marks stay until the new ones are known.
-      else this.marks = isShown && !isOutdated ? this.marks.map(changes) : Decoration.none;
-    },
-    destroy() {
-      this.search.stop();
-    },
-  }),
-  { decorations: ({ marks }) => marks },
-);
+function setQuery(view: EditorView, change: Partial<Query>): void {
+  const query = { ...view.state.field(queryField), ...change };
+  view.dispatch({ effects: [queryChanged.of(query), setSearchQuery.of(searchQueryOf(query))] });
+}
 
-function bar(view: EditorView): Panel {
+const open: Command = (view) => {
+  const { from, to } = view.state.selection.main;
+  const selected = view.hasFocus && to - from <= MAX_SELECTION ? view.state.sliceDoc(from, to) : '';
+  const text = textToFind(selected, view.state.field(queryField));
+  openSearchPanel(view);
+  setQuery(view, text === '' ? {} : { text });
+  const field = view.dom.querySelector<HTMLInputElement>('[role=search] input');
+  field?.focus();
+  field?.select();
+  return true;
+};
+
+/** Goes to a match, and shows the bar if it is closed. */
+function go(move: Command): Command {
+  return (view) => {
+    if (!getSearchQuery(view.state).valid) return open(view);
+    if (!searchPanelOpen(view.state)) {
+      // The library would take the selection as its query.
+      openSearchPanel(view);
+      setQuery(view, {});
+    }
+    move(view);
+    return true;
+  };
+}
+const [next, previous] = [go(findNext), go(findPrevious)];
+
+/** Carries the number of matches that a transaction replaces. */
+const replaced = StateEffect.define<number>();
+
+/** Replaces the selection if it is a match, and selects the next one. */
+function replaceOne(view: EditorView): void {
+  const { from, to } = view.state.selection.main;
+  for (const change of replacementsIn(view.state, view.state.field(queryField))) {
+    if (change.from > from) break;
+    if (change.from !== from || change.to !== to) continue;
+    const selection = { anchor: from + change.insert.length };
+    view.dispatch({ changes: change, selection, effects: replaced.of(1), userEvent: 'input.replace' });
+    break;
+  }
+  next(view);
+}
+
+function replaceAll(view: EditorView): void {
+  const changes = [...replacementsIn(view.state, view.state.field(queryField))];
+  if (changes.length > 0)
+    view.dispatch({ changes, effects: replaced.of(changes.length), userEvent: 'input.replace.all' });
+}
+
+function noteOn(state: EditorState): 'invalid' | 'none' | null {
+  if (state.field(queryField).text === '') return null;
+  const query = getSearchQuery(state);
+  if (!query.valid) return 'invalid';
+  return query.getCursor(state).next().done ? 'none' : null;
+}
+
+function createPanel(view: EditorView): Panel {
   const dom = document.createElement('div');
   dom.addEventListener('keydown', (event) => {
     // A field has its own undo.
     const scopes = event.target instanceof HTMLInputElement ? ['find'] : ['find', 'findButton'];
     if (scopes.some((each) => runScopeHandlers(view, event, each))) event.preventDefault();
   });
-  const draw = () => {
-    const search = view.plugin(finder)?.search;
-    if (search)
-      render(h(FindBar, { search, readonly: view.state.readOnly, onClose: () => close(view) }), dom);
+  const handlers = {
+    onChange: (change: Partial<Query>) => setQuery(view, change),
+    onNext: () => next(view),
+    onPrevious: () => previous(view),
+    onReplace: () => replaceOne(view),
+    onReplaceAll: () => replaceAll(view),
+    onClose: () => closeSearchPanel(view),
+  };
+  const draw = (state: EditorState, count: number) => {
+    const shown = { query: state.field(queryField), note: noteOn(state), readonly: state.readOnly };
+    render(h(FindBar, { ...shown, replaced: count, ...handlers }), dom);
   };
   return {
     dom,
     top: true,
-    mount: draw,
-    update({ state, startState }) {
-      if (state.readOnly !== startState.readOnly) draw();
+    mount: () => draw(view.state, 0),
+    update({ state, startState, docChanged, transactions }) {
+      const isSameQuery = state.field(queryField) === startState.field(queryField);
+      if (!docChanged && isSameQuery && state.readOnly === startState.readOnly) return;
+      const effects = transactions.flatMap((each) => each.effects);
+      draw(state, effects.find((effect) => effect.is(replaced))?.value ?? 0);
     },
     destroy: () => render(null, dom),
   };
 }
 
-/** The query that finds a selected text. It is empty for a plain query of several lines, which the field cannot hold. */
-function queryFor(selected: string, { regexp }: Query): string {
-  // A selection to the end of a line includes the CR of a CRLF.
-  const text = selected.replace(/\r(?=\n|$)/g, '');
-  if (!regexp) return /[\n\r]/.test(text) ? '' : text;
-  return literalSource(text).replaceAll('\n', '\\n').replaceAll('\r', '\\r');
-}
-
-const open: Command = (view) => {
-  const search = view.plugin(finder)?.search;
-  if (!search) return false;
-  const { from, to } = view.state.selection.main;
-  const selected = view.hasFocus && to - from <= LONGEST_TAKEN ? view.state.sliceDoc(from, to) : '';
-  const text = queryFor(selected, search.query.value);
-  search.setQuery(text === '' ? {} : { text });
-  view.dispatch({ effects: setOpen.of(true) });
-  const field = getPanel(view, bar)?.dom.querySelector('input');
-  field?.focus();
-  // A bar that was open already draws the new query a moment later.
-  queueMicrotask(() => field?.select());
-  return true;
-};
-
-const close: Command = (view) => {
-  if (!view.state.field(isOpen)) return false;
-  view.plugin(finder)?.search.stop();
-  view.focus();
-  view.dispatch({ effects: setOpen.of(false) });
-  return true;
-};
-
-function go(direction: 'next' | 'previous'): Command {
-  return (view) => {
-    const search = view.plugin(finder)?.search;
-    if (!search?.query.value.text) return open(view);
-    if (!view.state.field(isOpen)) view.dispatch({ effects: setOpen.of(true) });
-    search[direction]();
-    return true;
-  };
-}
-
 const scope = 'editor find';
 
-/** Find and replace. CodeMirror's own search runs in the window's thread, where one query can block it for good. */
+/** Find and replace: `@codemirror/search` with our own bar. */
 export const find: Extension = [
-  isOpen,
-  finder,
+  queryField,
+  search({ createPanel }),
   keymap.of([
     { key: 'Mod-f', run: open, scope },
-    { key: 'F3', run: go('next'), shift: go('previous'), scope },
-    { key: 'Mod-g', run: go('next'), shift: go('previous'), scope },
-    { key: 'Escape', run: close, scope },
+    { key: 'F3', run: next, shift: previous, scope },
+    { key: 'Mod-g', run: next, shift: previous, scope },
+    { key: 'Escape', run: closeSearchPanel, scope },
     ...historyKeymap.map((binding) => ({ ...binding, scope: 'findButton' })),
   ]),
 ];
