@@ -1,23 +1,12 @@
 import { resolve } from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import { defineConfig } from 'electron-vite';
-import type { Plugin } from 'vite';
 import { vueWithVisibleText } from './visible-templates';
 
 const shared = { '@shared': resolve('src-shared') };
 
 /** Less to parse at each start. Names stay, so that the details of an unexpected error can be read. */
 const minify = { compress: true, mangle: false };
-
-/** CodeMirror has no setting for how it finds the end of a character. */
-const boundedClusterBreaks: Plugin = {
-  name: 'bounded-cluster-breaks',
-  enforce: 'pre',
-  resolveId(id, importer) {
-    const isReplaced = id === '@marijn/find-cluster-break' && importer?.includes('@codemirror');
-    return isReplaced ? resolve('src-renderer/ui/editor/cluster-break.ts') : null;
-  },
-};
 
 /*
  * Main and preload are CommonJS, because a sandboxed preload must be. The targets are those of the oldest runtime
@@ -74,7 +63,7 @@ export default defineConfig({
   renderer: {
     root: 'src-renderer',
     resolve: { alias: shared },
-    plugins: [vueWithVisibleText(), tailwindcss(), boundedClusterBreaks],
+    plugins: [vueWithVisibleText(), tailwindcss()],
     build: {
       target: 'chrome130',
       // Only scripts may load later, because only those are checked: see serve/pinned-page.ts.

@@ -58,14 +58,8 @@ export function shown(value: unknown, inLines = false): unknown {
   return (inLines ? visibleText(text) : visibleLine(text)).replace(TALL, '$1…');
 }
 
-/**
- * The characters that join the one after them ("Prepend" in UAX 29), for a character class. A run of them cannot wrap, and
- * 19,000 with mixed directions take 16 s to lay out.
- */
-export const PREPENDED = String.raw`\u0600-\u0605\u06dd\u070f\u0890\u0891\u08e2\u0d4e\u{110bd}\u{110cd}\u{111c2}\u{111c3}\u{113d1}\u{1193f}\u{11941}\u{11a3a}\u{11a84}-\u{11a89}\u{11d46}\u{11f02}`;
-
-/** Accents pile up on their letter, across whatever is above it. No language needs more than ten. */
-const TALL = new RegExp(String.raw`([\p{M}${PREPENDED}]{10})[\p{M}${PREPENDED}]+`, 'gu');
+/** Stacked accents would cover the lines above. No language needs more than ten. */
+const TALL = /(\p{M}{10})\p{M}+/gu;
 
 /**
  * Characters beyond ASCII that are drawn of one text; the longest key has fewer. A browser lays out the whole text, and takes more

@@ -80,13 +80,8 @@ describe('figures', () => {
   });
 });
 
-it.each([
-  ['300 characters', 'x'.repeat(300)],
-  ['50 characters beyond ASCII', '\ufdfa'.repeat(51)],
-  ['a pile of accents', '\u0f73'.repeat(4)],
-])('texts are sorted by the language up to %s, and by their codes from there', (_, start) => {
+it('texts are sorted by the language, and figures by their value', () => {
   expect(['ä10', 'B', 'a9'].sort(compareTexts)).toEqual(['a9', 'ä10', 'B']);
-  expect([`${start}9`, `${start}10`].sort(compareTexts)).toEqual([`${start}10`, `${start}9`]);
 });
 
 it('a shortened text has no half of a character', () => {

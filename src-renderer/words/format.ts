@@ -118,21 +118,10 @@ export function formatClockMs(at: string | null): string {
 }
 
 const collator = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
-/**
- * The start of a text that is compared by the language: up to 50 characters beyond ASCII, and no pile of accents. One
- * comparison of 290 Tibetan vowel signs takes 9 ms, and a sort makes thousands.
- */
-const COLLATED = /^[ -~]*(?:(?!\p{M}{4})[^ -~][ -~]*){0,50}/u;
-const MOST_COLLATED = 300;
-const collatedOf = (text: string) => COLLATED.exec(text.slice(0, MOST_COLLATED))?.[0] ?? '';
 
 /** Compares two texts for sorting: figures in them by their value, capitals and small letters alike. */
 export function compareTexts(one: string, other: string): number {
-  const [start, otherStart] = [collatedOf(one), collatedOf(other)];
-  const order = collator.compare(start, otherStart);
-  if (order !== 0) return order;
-  const [rest, otherRest] = [one.slice(start.length), other.slice(otherStart.length)];
-  return Number(rest > otherRest) - Number(rest < otherRest);
+  return collator.compare(one, other);
 }
 
 /**

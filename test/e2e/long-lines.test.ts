@@ -13,9 +13,7 @@ import { WatchView } from '../support/views/watch-view';
 
 /** Each is one line that a browser needs minutes to lay out as a whole. */
 const values = [
-  ['one letter with accents', `e${'\u0301'.repeat(600_000)}`],
-  ['Arabic letters without a space', '\u0628'.repeat(600_000)],
-  ['letters of both directions', 'a\u0628'.repeat(400_000)],
+  ['Chinese without a space', '\u4e2d\u6587'.repeat(200_000)],
   ['words of both directions', 'a \u0628 '.repeat(240_000)],
 ] as const;
 const lines = (letter: string) =>
@@ -44,9 +42,7 @@ afterAll(async () => {
 it.each(values)('a long value shows at once when it is %s', async (key, value) => {
   await keys.open();
   await keys.show(key);
-  // The editor draws a letter with ten accents at most.
-  const drawn = key.includes('accents') ? 11 : 100;
-  expect((await keys.value.innerText()).slice(0, drawn)).toBe(value.slice(0, drawn));
+  expect((await keys.value.innerText()).slice(0, 100)).toBe(value.slice(0, 100));
   await keys.show('small');
   await expect.poll(() => keys.value.innerText()).toContain('the next value');
 });
@@ -122,38 +118,6 @@ it('the end of a long line after many short ones shows after a jump, and little 
   expect((await keys.value.textContent())?.length).toBeLessThan(50_000);
 });
 
-it('long lines that take no room fill the editor', async () => {
-  await putAll(endpoint, [['narrow', `${'👩\u200d'.repeat(3000)}\n`.repeat(57)]]);
-  await keys.show('narrow');
-  await expect.poll(() => keys.value.locator('.cm-line').count()).toBeGreaterThan(12);
-});
-
-it('of a letter with thousands of accents and joiners only the first are drawn, and a save keeps all', async () => {
-  const piles = [
-    '\u0301'.repeat(19_000),
-    `${'\u0301'.repeat(99)}\u200d`.repeat(190),
-    `${'\u0301'.repeat(99)}i`.repeat(190),
-  ];
-  const value = piles
-    .map((pile) => `e${pile}\n`)
-    .join('')
-    .repeat(7);
-  await putAll(endpoint, [['piled', value]]);
-  await keys.open();
-  await keys.show('piled');
-  await expect.poll(() => keys.value.textContent()).toContain('e\u0301');
-  // The total depends on how many lines the editor draws, so each line has its own bound.
-  expect((await keys.value.textContent())?.length).toBeLessThan(19_000);
-  const drawn = await keys.value.locator('.cm-line').allTextContents();
-  expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThan(2500);
-  await keys.value.press('Control+Home');
-  await keys.page.keyboard.type('x');
-  await keys.save();
-  await keys.saved();
-  const etcdctl = etcdctlAt(firstEtcd().folder, [endpoint]);
-  expect((await etcdctl('get', 'piled', '--print-value-only')) === `x${value}\n`).toBe(true);
-});
-
 it.each([
   ['spaces without width', '\u200b'.repeat(50_000)],
   ['a progress log', Array.from({ length: 20_000 }, (_, at) => `\x1b[32m${at}%\x1b[0m\r`).join('')],
@@ -187,19 +151,6 @@ it('signs that only the formatting of JSON brings together are drawn as dots', a
   expect(await keys.value.getByTitle('zero width space').count()).toBe(0);
 });
 
-it.each([
-  ['flags', '🇩🇪'.repeat(150_000)],
-  ['joined emoji', '👩\u200d'.repeat(100_000)],
-  ['accents', `a${'\u0301'.repeat(300_000)}`],
-])('a double-click and the arrow keys work in a long run of %s', async (name, value) => {
-  await putAll(endpoint, [[`run of ${name}`, value]]);
-  await keys.show(`run of ${name}`);
-  await keys.value.dblclick({ position: { x: 200, y: 10 } });
-  for (const key of ['Control+End', 'ArrowLeft']) await keys.page.keyboard.press(key);
-  await keys.show('small');
-  await expect.poll(() => keys.value.innerText()).toContain('the next value');
-});
-
 it('a change of such values shows what changed', async () => {
   await watch.open();
   await watch.watchEverything();
@@ -210,9 +161,7 @@ it('a change of such values shows what changed', async () => {
   for (const [key, value] of values) {
     await watch.event('PUT', key).click();
     const diff = watch.page.getByRole('textbox', { name: 'After' });
-    await expect
-      .poll(async () => (await diff.innerText()).slice(0, 100))
-      .toContain(key.includes('accents') ? `changed ${value.slice(0, 11)}•` : value.slice(0, 50));
+    await expect.poll(async () => (await diff.innerText()).slice(0, 100)).toContain(value.slice(0, 50));
     await watch.event('PUT', 'small').click();
     await expect.poll(() => diff.innerText()).toContain('next value');
   }

@@ -8,7 +8,6 @@ vi.mock('../../ui/clipboard', () => ({ copyText: copied }));
 vi.mock('./limits/words', () => ({ limitWords: vi.fn() }));
 type Follow = (event: unknown, uri: string) => void;
 const follow = vi.hoisted(() => vi.fn());
-const coloured = vi.hoisted(() => vi.fn(() => false));
 const typed = vi.hoisted(() => vi.fn());
 const held = vi.hoisted(() => vi.fn());
 const links = vi.hoisted((): { follow: Follow } => ({ follow: () => undefined }));
@@ -37,8 +36,6 @@ vi.mock('@xterm/xterm', async (original) => {
       constructor(options: xterm.ITerminalOptions) {
         super(options);
         made[0] = this;
-        // Xterm asks the oldest handler last, just before its own.
-        for (const code of [4, 104, 11, 111]) this.parser.registerOscHandler(code, coloured);
         hidden.handler = options.linkHandler ?? null;
       }
       override attachCustomKeyEventHandler(handler: Press): void {
@@ -111,22 +108,6 @@ it('gives all output as text', async () => {
   expect(screen.text).toBe(`$ etcdctl get a\na\n${long}`);
 });
 
-it.each([
-  ['a character again', 'a\r\nb\u001b[5000b', 'a\nb'],
-  ['accents again', 'a\u0301\u001b[20b', 'a\u0301'],
-  ['joiners again', 'a\u200d\u001b[20b', 'a\u200d'],
-  ['lines that come', 'a\r\nb\u001b[H\u001b[5000L', 'a\nb'],
-  ['lines that go', 'a\r\nb\u001b[H\u001b[5000M', 'a\nb'],
-  ['lines that scroll up', 'a\r\nb\u001b[5000S', 'a\nb'],
-  ['lines that scroll down', 'a\r\nb\u001b[5000T', 'a\nb'],
-  ['tabs', 'a\u001b[5000Ib', 'ab'],
-  ['tabs back', 'a\tb\u001b[5000Zc', 'a       bc'],
-  ['no more than there is room for', 'a\r\nb\u001b[3b\u001b[H\u001b[2L', '\n\na\nbbbb'],
-])('is not kept busy by a value that is printed: %s', async (_, printed, text) => {
-  await screen.show(new TextEncoder().encode(printed), false);
-  expect(screen.text).toBe(text);
-});
-
 it('answers what a program asks, but not a value that is full of questions', async () => {
   const printed = (text: string) => screen.show(new TextEncoder().encode(text), false);
   await printed('\u001b[c\u001b[6n');
@@ -164,75 +145,12 @@ it('asks before a link opens that hides where it leads, and never opens one that
   opened.mockRestore();
 });
 
-it.each([
-  ['at once', `e${'\u0301'.repeat(5000)}`],
-  ['behind letters that have no room', `\u001b[?7l\u001b[79Ge${'\u4e2d\u0301'.repeat(5000)}`],
-])('shows only the first of thousands of accents that come to one letter %s', async (_, printed) => {
-  await screen.show(new TextEncoder().encode(`${printed}\r\nVie\u0323\u0302t`), false);
-  expect(screen.text).toMatch(/^ *[e\u0301]\u0301{8}\nVie\u0323\u0302t$/);
-});
-
 it('searches a long line without reading it again for each of its rows', async () => {
   const rows = 200;
   await screen.show(new TextEncoder().encode('x'.repeat(80 * rows)), false);
   const reads = made.map(({ buffer }) => vi.spyOn(buffer.active, 'getLine'));
   screen.find('not there', 'previous', true);
   expect(reads[0]?.mock.calls.length).toBeLessThan(20 * rows);
-});
-
-it.each([
-  ['sets', '4', ';255;rgb:ffff/ffff/ffff'],
-  ['restores', '104', ';255'],
-])('%s a whole palette, but not thousands of colours in one sequence', async (_, code, colour) => {
-  for (const count of [256, 5000])
-    await screen.show(new TextEncoder().encode(`\u001b]${code}${colour.repeat(count)}\u0007`), false);
-  expect(coloured).toHaveBeenCalledTimes(1);
-});
-
-it.each([
-  ['restores the palette', `104${';1'.repeat(256)}`, 2],
-  ['sets a colour', '4;1;#fff', 512],
-  ['sets the background', '11;#fff', 512],
-  ['restores the background', '111', 512],
-])('follows a value that %s again and again only so far, and later output again', async (_, code, most) => {
-  const sequence = `\u001b]${code}\u0007`;
-  await screen.show(new TextEncoder().encode(sequence.repeat(most + 50)), false);
-  expect(coloured).toHaveBeenCalledTimes(most);
-  await screen.show(new TextEncoder().encode(sequence), false);
-  expect(coloured).toHaveBeenCalledTimes(most + 1);
-});
-
-it.each([
-  ['?12', 'cursorBlink'],
-  ['20', 'convertEol'],
-] as const)('follows a value that switches the mode %s again and again only so far', async (mode, option) => {
-  const [on, off] = [`\u001b[${mode}h`, `\u001b[${mode}l`];
-  await screen.show(new TextEncoder().encode((on + off).repeat(256) + on), false);
-  expect(made[0]?.options[option]).toBe(false);
-  await screen.show(new TextEncoder().encode(on), false);
-  expect(made[0]?.options[option]).toBe(true);
-});
-
-it('follows a value that resets the terminal again and again only so far', async () => {
-  const [reset, pastesBracketed] = ['\u001bc', '\u001b[?2004h'];
-  await screen.show(new TextEncoder().encode(reset.repeat(512) + pastesBracketed + reset), false);
-  expect(made[0]?.modes.bracketedPasteMode).toBe(true);
-  await screen.show(new TextEncoder().encode(reset), false);
-  expect(made[0]?.modes.bracketedPasteMode).toBe(false);
-});
-
-it('limits how often a value may fill the screen', async () => {
-  const fill = '\u001b#8';
-  await screen.show(new TextEncoder().encode(`${fill.repeat(512)}x${fill}`), false);
-  expect(made[0]?.buffer.active.getLine(0)?.translateToString(true, 0, 2)).toBe('xE');
-});
-
-it.each([47, 1047, 1049])('limits how often a value may switch screens with mode %i', async (mode) => {
-  const [on, off] = [`\u001b[?${mode}h`, `\u001b[?${mode}l`];
-  await screen.show(new TextEncoder().encode((on + off).repeat(256) + on), false);
-  expect(made[0]?.buffer.active.type).toBe('normal');
-  await screen.show(new TextEncoder().encode(on), false);
-  expect(made[0]?.buffer.active.type).toBe('alternate');
 });
 
 it('asks before a link opens whose text may be partly concealed', async () => {
@@ -242,12 +160,6 @@ it('asks before a link opens whose text may be partly concealed', async () => {
   expect(follow.mock.calls).toEqual([['https://etcd.io.evil.example/']]);
   expect(opened).not.toHaveBeenCalled();
   opened.mockRestore();
-});
-
-it('lets xterm rest within a value that is full of resets', async () => {
-  const writes = made.map((terminal) => vi.spyOn(terminal, 'write'));
-  await screen.show(new TextEncoder().encode('\u001bc'.repeat(300)), false);
-  expect(writes[0]?.mock.calls.filter(([piece]) => piece.length > 0).length).toBeGreaterThan(2);
 });
 
 function paste(text: string): void {
@@ -299,17 +211,4 @@ it('breaks a long line for a screen reader, which is told only the first lines',
   screen.readable = true;
   await screen.show(new TextEncoder().encode('x'.repeat(450)), false);
   expect(told.split('\n').map(({ length }) => length)).toEqual([200, 200, 50]);
-});
-
-it('tells a screen reader of a tab as one space, which counts like any character', async () => {
-  let told = '';
-  const core = Reflect.get(made[0] ?? {}, '_core') as {
-    onA11yChar: xterm.IEvent<string>;
-    onA11yTab: xterm.IEvent<number>;
-  };
-  core.onA11yChar((char) => (told += char));
-  core.onA11yTab((columns) => (told += ' '.repeat(columns)));
-  screen.readable = true;
-  await screen.show(new TextEncoder().encode('\t\r'.repeat(250)), false);
-  expect(told.split('\n').map(({ length }) => length)).toEqual([200, 50]);
 });

@@ -9,16 +9,13 @@ import { watch } from 'vue';
 import { fitsLine } from '../../navigation/terminal-line';
 import { copyText } from '../../ui/clipboard';
 import { scale } from '../../ui/scale';
-import { limitAccents } from './limits/accents';
 import { limitAnnouncements } from './limits/announcements';
 import { allText } from './all-text';
 import { keyAction } from './keys';
 import { onTheme } from '../../ui/on-theme';
 import { fontFamily, hitColours, themeOf } from './look';
 import { isWebLink } from './links';
-import { limitLinks } from './limits/links';
 import type { OutputSink } from './output';
-import { refuseEndlessRedraws, refuseEndlessRepeats } from './limits/repeats';
 import { searchByRows } from './limits/search-by-rows';
 import { limitWords } from './limits/words';
 
@@ -63,8 +60,6 @@ export interface ScreenText {
 const FONT_SIZE = 12;
 /** Lines of scrollback. */
 const LINES = 10_000;
-/** Bytes that xterm takes at once: it rests between such pieces only, and the two bytes of a reset cost it up to 0.7 ms. */
-const PIECE = 256;
 /**
  * What xterm may answer while it takes up to 64 KiB of output: an editor that starts asks for less than 20 things. A value full of
  * questions would have megabytes of answers typed into the shell.
@@ -83,7 +78,6 @@ export class Screen implements OutputSink {
   readonly #search = new SearchAddon({ highlightLimit: 1000 });
   readonly #events: ScreenEvents;
   readonly #text: ScreenText;
-  readonly #allowRedraws: () => void;
   readonly #ends: (() => void)[] = [];
   /** How much xterm may still answer to the output that it takes; there is no limit while it takes none and only the user types. */
   #answersLeft = Infinity;
@@ -116,11 +110,7 @@ export class Screen implements OutputSink {
     this.#terminal.loadAddon(this.#search);
     searchByRows(this.#terminal, this.#search);
     this.#terminal.loadAddon(new WebLinksAddon((_event, uri) => this.#follow(uri)));
-    refuseEndlessRepeats(this.#terminal);
-    this.#allowRedraws = refuseEndlessRedraws(this.#terminal);
-    limitAccents(this.#terminal);
     limitAnnouncements(this.#terminal);
-    limitLinks(this.#terminal);
     this.#listen();
     this.#ends.push(
       onTheme(() => (this.#terminal.options.theme = themeOf())),
@@ -161,9 +151,7 @@ export class Screen implements OutputSink {
   async show(data: Uint8Array, past: boolean): Promise<void> {
     // The queries in old output are not answered again.
     this.#answersLeft = past ? 0 : MOST_ANSWERS;
-    this.#allowRedraws();
-    for (let at = 0; at < data.length; at += PIECE) this.#terminal.write(data.subarray(at, at + PIECE));
-    await new Promise<void>((resolve) => this.#terminal.write('', resolve));
+    await new Promise<void>((resolve) => this.#terminal.write(data, resolve));
     this.#answersLeft = Infinity;
   }
 

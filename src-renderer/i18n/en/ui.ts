@@ -92,10 +92,8 @@ export default {
   /** The editor's own words; $ is a number. */
   editor: {
     unixTime: 'As a Unix time: {time} UTC',
-    moreAccents: 'More accents or joined characters, which are not drawn',
     loading: 'Loading the editor…',
     close: 'Close',
-    tooLongToDuplicate: 'You can duplicate at most {n} characters at a time.',
     tooManyLines: 'Select at most {n} lines to indent or comment them.',
     goToLine: 'Go to line',
     go: 'Go',

@@ -7,15 +7,12 @@ import {
   type ViewUpdate,
   WidgetType,
 } from '@codemirror/view';
-import { MOST_SIGNS, PILE, SIGNS, UNSEEN } from '@shared/values/signs';
+import { MOST_SIGNS, SIGNS, UNSEEN } from '@shared/values/signs';
 import { t, type TextKey } from '../../i18n/text';
 
 const RETURN = 0x0d;
 /** Unicode has a picture for each character below the space, from here on. */
 const PICTURES = 0x2400;
-
-/** The code of a pile's sign. No character has it. */
-const MORE = Infinity;
 
 const names: Readonly<Record<number, TextKey>> = {
   0x00: 'ui.editor.signs.null',
@@ -41,7 +38,6 @@ const names: Readonly<Record<number, TextKey>> = {
 };
 
 function titleOf(code: number): string {
-  if (code === MORE) return t('ui.editor.moreAccents');
   const key = names[code];
   return t('ui.editor.controlCharacter', { name: key ? t(key) : `0x${code.toString(16)}` });
 }
@@ -73,18 +69,15 @@ class Sign extends WidgetType {
   }
 }
 
-const signFor = ([found, pile]: RegExpExecArray) =>
-  Decoration.replace({ widget: new Sign(pile ? MORE : (found.codePointAt(0) ?? 0)) });
-
-const asSigns = new MatchDecorator({ regexp: new RegExp(SIGNS), decoration: signFor });
+const asSigns = new MatchDecorator({
+  regexp: new RegExp(SIGNS),
+  decoration: ([found]) => Decoration.replace({ widget: new Sign(found.codePointAt(0) ?? 0) }),
+});
 
 const asDots = new MatchDecorator({
-  regexp: new RegExp(`(?:${UNSEEN})+|(${PILE})`, 'gu'),
-  // A pile would be a single dot, but the browser would lay out all its accents.
-  decoration: (match) =>
-    match[1]
-      ? signFor(match)
-      : Decoration.mark({ class: 'cm-specialChar cm-dots', attributes: { title: t('ui.editor.manySigns') } }),
+  regexp: new RegExp(`(?:${UNSEEN})+`, 'gu'),
+  decoration: () =>
+    Decoration.mark({ class: 'cm-specialChar cm-dots', attributes: { title: t('ui.editor.manySigns') } }),
 });
 
 /** The browser draws the dots as it does those of a password. They cost what letters cost, and the cursor moves through them. */

@@ -1,9 +1,8 @@
 <script setup lang="ts">
+import { findClusterBreak } from '@marijn/find-cluster-break';
 import { computed, reactive } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import { withBrokenWords } from '../../../ui/editor/diff/broken-lines';
-import { findClusterBreak } from '../../../ui/editor/cluster-break';
 import { merge, type MergePart } from '../../../ui/editor/merge';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -49,7 +48,7 @@ function excerpt(part: (typeof conflicts)[number], side: (typeof SIDES)[number])
     same > shown / 2
       ? `…${texts[side].slice(findClusterBreak(texts.mine, same - CONTEXT, false))}`
       : texts[side];
-  return withBrokenWords(shortened(text, shown));
+  return shortened(text, shown);
 }
 </script>
 

@@ -1,5 +1,4 @@
 import { Change } from '@codemirror/merge';
-import { withBrokenWords } from './broken-lines';
 import { limitedDiff } from './limited-diff';
 
 /** Two texts and what changed between them. With `isCut`, they are only the beginnings. */
@@ -14,8 +13,7 @@ export interface ShownDiff {
 const MOST_CHANGED_LINES = 25_000;
 
 /** Compares two texts, and ends both where too many lines have changed. */
-export function shownDiff(wholeBefore: string, wholeAfter: string): ShownDiff {
-  const [before, after] = [withBrokenWords(wholeBefore), withBrokenWords(wholeAfter)];
+export function shownDiff(before: string, after: string): ShownDiff {
   const changes = limitedDiff(before, after);
   let left = MOST_CHANGED_LINES;
   for (const [at, { fromA, toA, fromB, toB }] of changes.entries()) {
