@@ -44,6 +44,7 @@ it.each([
   [regexp('(\\w)=(\\d)(x)?'), '$2$10$3$$$&$9\\t', '1a0$a=1$9\t 2b0$b=2$9\t'],
   [queryOf('='), '$&', 'a$&1 b$&2'],
   [queryOf('a=1'), 'D:\\new\\temp\\\\', 'D:\\new\\temp\\\\ b=2'],
+  [regexp('^\\s*'), '#', '#a=1 b=2'],
   [regexp('$'), ';', 'a=1 b=2;'],
 ])('%j is replaced by %j', (query, by, result) => {
   expect(replaced('a=1 b=2', query, by)).toBe(result);

@@ -1,4 +1,4 @@
-import { RegExpCursor, SearchQuery } from '@codemirror/search';
+import { SearchQuery } from '@codemirror/search';
 import type { EditorState } from '@codemirror/state';
 import { literalSource } from '@shared/literal-source';
 import { isAtCrlf } from '../line-ends';
@@ -39,18 +39,22 @@ export function searchQueryOf(query: Query): SearchQuery {
   return new SearchQuery({ search, regexp: true, caseSensitive: matchCase });
 }
 
-/** The change for each match, in order. The library's own commands would write "undefined" for an unmatched group, and no CRLF. */
+/**
+ * The change for each match, in order. The library's own commands would write "undefined" for an unmatched group, skip some empty
+ * matches, and put a bare LF into a text with CRLF.
+ */
 export function* replacementsIn(state: EditorState, query: Query): Generator<Replacement> {
   const searchQuery = searchQueryOf(query);
   if (!searchQuery.valid) return;
   const template = query.replacement.replace(/\\[nrt\\]/g, (escape) => ESCAPES[escape] ?? escape);
   const crlfTemplate = namesCr(query.text) ? template : template.replace(/\r?\n/g, '\r\n');
-  const cursor = new RegExpCursor(state.doc, searchQuery.search, { ignoreCase: !query.matchCase });
-  for (const { from, to, match } of cursor) {
+  const pattern = new RegExp(searchQuery.search, query.matchCase ? 'gmu' : 'gimu');
+  for (const match of state.doc.toString().matchAll(pattern)) {
+    const from = match.index;
     const insert = query.regexp
       ? withGroups(isAtCrlf(state.doc, from) ? crlfTemplate : template, match)
       : query.replacement;
-    yield { from, to, insert };
+    yield { from, to: from + match[0].length, insert };
   }
 }
 
