@@ -4,6 +4,8 @@ import { membersOf } from './json-members';
 /** Larger values are not read, because that cannot be done in slices. Bytes. */
 export const MOST_PARSED = 2 ** 20;
 
+/** The end of a number that is not written as a plain integer, such as `1.0`, `1e3` or `-0`. */
+const NOT_PLAIN_INTEGER = /(?:\d[.eE][-+\deE]*|-0)\s*[,\]}]/;
 const STRING_OR_BLANKS = /("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g;
 
 /**
@@ -18,8 +20,10 @@ export function fieldOf(path: string): (value: Buffer) => Buffer | null {
     const json = value.toString();
     const field = names.reduce(childOf, jsonOf(json));
     if (field === undefined) return null;
-    // Parsing rounds IDs of 64 bits, so whatever can hold a number is cut out of the text.
     if (typeof field === 'string' || typeof field === 'boolean') return Buffer.from(String(field));
+    if (typeof field === 'number' && Number.isSafeInteger(field) && !NOT_PLAIN_INTEGER.test(json))
+      return Buffer.from(String(field));
+    // Parsing rounds IDs of 64 bits and respells other numbers, so these are cut out of the text. That takes a second pass.
     return Buffer.from(names.reduce(childTextOf, json).replace(STRING_OR_BLANKS, '$1'));
   };
 }
