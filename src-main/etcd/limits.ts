@@ -8,8 +8,8 @@ export const ANSWER_MIB = 256;
 export const ANSWERS_MIB = 512;
 
 /**
- * A part of a watch's revision counts as so much of `ANSWERS_MIB` at least, as its events may take up once they are read. etcd
- * sends parts of 512 KiB and more, unless a single event is larger.
+ * Each part of a watch's revision counts as at least this much of `ANSWERS_MIB`, because its decoded events take more room than
+ * its bytes. etcd sends parts of 512 KiB and more.
  */
 export const LEAST_PART_KIB = 128;
 
@@ -19,16 +19,16 @@ export const LEAST_PART_KIB = 128;
  */
 export const MOST_FIELDS = 200_000;
 
-/** Fields of one message, at most, besides the items of its lists, such as keys. */
+/** The most fields that a hand-written decoder reads of one message, besides the items of its lists. */
 export const MOST_OTHER_FIELDS = 100;
 
-/** What all keys of a cluster that are kept may take up, without their values. Ten million of 45 bytes take half of it. */
+/** The size limit for the index of a cluster's keys, without their values. Ten million of 45 bytes take half of it. */
 export const MOST_KEYS_MIB = 1024;
 
-/** What the keys in the permissions of a user's roles may take up. Ten thousand permissions of 100 bytes take a quarter. */
+/** The size limit for the keys in the permissions of a user's roles. Ten thousand permissions of 100 bytes take a quarter. */
 export const MOST_GRANTS_KIB = 4096;
 
-/** What the ranges that a user may use take up at most where windows are told of them: they travel with each state of the keys. */
+/** The size limit for the permitted ranges that are sent to windows. They travel with each state of the keys. */
 export const MOST_TOLD_RANGES_KIB = 64;
 
 /** A member list is cut to this length, because every update sends it to the windows. etcd advises seven. */

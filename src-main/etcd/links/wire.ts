@@ -84,7 +84,7 @@ const EARLY_MS = 1000;
 
 /**
  * The gRPC connection to one endpoint. Only this class dials endpoints for calls, and only it sends calls. Dials
- * at the first call, and at the next one after a lost connection or a dial that failed; nobody who calls, no dial. After
+ * at the first call, and at the next one after a lost connection or a failed dial. It never dials without a call. After
  * a dial that failed it rests as `Backoff` says, and calls fail with the error of that dial meanwhile. Fails with
  * BAD_INPUT when `endpoint` is not an endpoint's URL. Checks every call first: on a read-only connection, a call that
  * writes fails with READ_ONLY.

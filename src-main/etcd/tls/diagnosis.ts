@@ -145,7 +145,7 @@ function verifyText(socket: tls.TLSSocket): string | undefined {
   return handle?.verifyError?.()?.message;
 }
 
-/** What OpenSSL calls a problem, as a text: it is shown in its words. */
+/** Turns an OpenSSL code such as `CERT_REVOKED` into words. */
 function words(code: string): string {
   return code.toLowerCase().replaceAll('_', ' ');
 }
