@@ -1,20 +1,21 @@
 import { onTestFinished } from 'vitest';
-import { scaled } from '../../test/support/matrix';
-
-const INPUTS = scaled(20_000, 1_000_000);
 
 /**
- * Gives `read` many answers: half are random bytes, and half are `whole` with a few bytes changed. Each must be read or
+ * Gives `read` so many answers: half are random bytes, and half are `whole` with a few bytes changed. Each must be read or
  * refused; a TypeError is a bug in the reader, and is thrown. Resolves to the share that was read, from 0 to 1.
  */
-export async function fuzz(whole: Uint8Array, read: (bytes: Uint8Array) => unknown): Promise<number> {
+export async function fuzz(
+  inputs: number,
+  whole: Uint8Array,
+  read: (bytes: Uint8Array) => unknown,
+): Promise<number> {
   // Half of the time goes into stack traces that nobody reads.
   const { stackTraceLimit } = Error;
   onTestFinished(() => void (Error.stackTraceLimit = stackTraceLimit));
   Error.stackTraceLimit = 0;
   const random = randomBytes(0x5eed);
   let count = 0;
-  for (let at = 0; at < INPUTS; at++) {
+  for (let at = 0; at < inputs; at++) {
     try {
       await read(at % 2 === 0 ? random.bytes(random.below(48)) : random.mutated(whole));
       count++;
@@ -22,7 +23,7 @@ export async function fuzz(whole: Uint8Array, read: (bytes: Uint8Array) => unkno
       if (!(error instanceof Error) || error instanceof TypeError) throw error;
     }
   }
-  return count / INPUTS;
+  return count / inputs;
 }
 
 /** Repeatable randomness: a linear congruential generator with the constants of Numerical Recipes. */

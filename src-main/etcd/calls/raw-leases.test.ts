@@ -60,7 +60,8 @@ describe('the answer of a raw listing of leases', () => {
   });
 
   it('is read or refused, whatever its bytes', async () => {
-    expect(await fuzz(answer([1n, 300n, -5n]), (bytes) => read(bytes))).toBeGreaterThan(0.001);
+    const whole = answer([1n, 300n, -5n]);
+    expect(await fuzz(scaled(20_000, 1_000_000), whole, read)).toBeGreaterThan(0.001);
   });
 });
 

@@ -1,6 +1,7 @@
 import { create, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { RangeRequestSchema, RangeResponseSchema } from '../gen/kv_pb';
 import { answerOf } from '../links/answer';
 import { fuzz } from '../random-bytes.fixture';
@@ -80,10 +81,14 @@ describe('the answer of a raw range', () => {
 
   it('is read or refused, whatever its bytes', async () => {
     let wrong = 0;
-    const read = await fuzz(answer(['a', 'bb', 'ccc', '/a/longer/one']), (bytes) => {
-      const answered = page(bytes);
-      if ([...keysIn(answered.runs())].length !== answered.length) wrong++;
-    });
+    const read = await fuzz(
+      scaled(20_000, 1_000_000),
+      answer(['a', 'bb', 'ccc', '/a/longer/one']),
+      (bytes) => {
+        const answered = page(bytes);
+        if ([...keysIn(answered.runs())].length !== answered.length) wrong++;
+      },
+    );
     expect(wrong).toBe(0);
     expect(read).toBeGreaterThan(0.001);
   });

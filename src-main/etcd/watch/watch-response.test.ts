@@ -1,6 +1,7 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { scaled } from '../../../test/support/matrix';
 import { Event_EventType, type Event } from '../gen/mvcc_pb';
 import { type WatchResponse, WatchResponseSchema } from '../gen/watch_pb';
 import { COUNT_LIMIT } from '../limits';
@@ -114,7 +115,7 @@ describe('a response of a watch, decoded by hand', () => {
       WatchResponseSchema,
       create(WatchResponseSchema, { header: { revision: 300n }, events }),
     );
-    expect(await fuzz(whole, read)).toBeGreaterThan(0.001);
+    expect(await fuzz(scaled(20_000, 1_000_000), whole, read)).toBeGreaterThan(0.001);
   });
 });
 
