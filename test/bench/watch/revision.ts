@@ -38,7 +38,8 @@ export function watchRevision(): Promise<void> {
     await watch?.taken;
     const floor = await longestTurn(() => pause(IDLE_MS));
     const value = await longestTurn(async () => {
-      await deleteRange(client, ALL, { deadlineMs: WITHIN_MS });
+      // On a busy machine etcd reports a timeout, and still deletes the keys.
+      await deleteRange(client, ALL, { deadlineMs: WITHIN_MS }).catch(() => undefined);
       await keys.holds(0);
       if (watch) await until(() => watch.log.received === KEYS || null, WITHIN_MS);
     });
