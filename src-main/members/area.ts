@@ -1,7 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
+import type { ClustersState } from '@shared/contract/local';
 import type { HeldWrites } from '@shared/contract/members';
-import type { Live } from '../base/live';
+import { derived, type Live } from '../base/live';
 import type { CallOptions } from '../etcd/links/call-options';
 import type { EtcdClient } from '../etcd/links/client';
 import { meantFor } from '../etcd/meant';
@@ -18,6 +19,7 @@ import {
   hashOf,
   presentRevision,
 } from './alarm-steps';
+import { LiveHealth, type Narration } from './live-health';
 import type { MembersSource } from './source';
 
 interface Needs {
@@ -26,6 +28,8 @@ interface Needs {
     members(connection: ConnectionRef): MembersSource;
     client(connection: ConnectionRef): EtcdClient;
   };
+  readonly clusters: { readonly state: Live<ClustersState> };
+  readonly timelines: { of(connection: ConnectionRef): Narration };
   readonly commands: Recorder;
 }
 
@@ -33,7 +37,14 @@ interface Needs {
 const refreshCommand: EtcdctlCommand = { words: ['endpoint', 'status'], flags: ['--write-out=table'] };
 
 /** Registers the area of the members' status. */
-export function membersArea({ connections, commands }: Needs, os: Implementer['members']) {
+export function membersArea(
+  { connections, clusters, timelines, commands }: Needs,
+  os: Implementer['members'],
+) {
+  const sourcesOf = (cluster: string) => ({
+    cluster: derived(clusters.state, (all) => all.clusters.find(({ id }) => id === cluster)),
+    timeline: timelines.of({ kind: 'local', cluster }),
+  });
   const router = {
     held: os.held.handler(({ signal }) => serveLive(connections.held, signal)),
     compact: os.compact.handler(async ({ input: { connection, clusterId }, signal }) => {
@@ -61,9 +72,14 @@ export function membersArea({ connections, commands }: Needs, os: Implementer['m
     cancelHeld: os.cancelHeld.handler(({ input }) =>
       connections.client(input.connection).held.cancel(input.ids),
     ),
-    watch: os.watch.handler(({ input, signal }) =>
-      serveLive(connections.members(input.connection).state, signal),
-    ),
+    watch: os.watch.handler(({ input: { connection }, signal }) => {
+      const { state } = connections.members(connection);
+      const health = new LiveHealth(
+        state,
+        connection.kind === 'local' ? sourcesOf(connection.cluster) : null,
+      );
+      return serveLive(health.state, signal, health);
+    }),
     refresh: os.refresh.handler(({ input: { connection } }) =>
       recorded(commands, { connection, area: 'members', command: refreshCommand }, () =>
         connections.members(connection).refresh(),

@@ -114,7 +114,12 @@ export class Timeline {
     return this.#narration.all;
   }
 
-  /** The same for a window, without blocking. A large timeline may return older stories, and changes when it has newer ones. */
+  /** As `stories`, but a large timeline returns older ones at once, and changes when it has newer ones. */
+  get storiesSoFar(): readonly Story[] {
+    return this.#narration.soFar;
+  }
+
+  /** As `stories`, for a window, without blocking. A large timeline may return older stories, and changes when it has newer ones. */
   recentStories(): Promise<readonly Story[]> {
     return this.#narration.recent();
   }

@@ -11,10 +11,9 @@ vi.mock('../members/held-writes', () => ({
   useHeldWrites: () => ({ waiting: [{ at: { kind: 'local', cluster: 'held' } }] }),
 }));
 
-const state = {
-  ...sampleMembers([sampleRow(0), sampleRow(1, unreachable), sampleRow(2, unreachable)]),
+const state = sampleMembers([sampleRow(0), sampleRow(1, unreachable), sampleRow(2, unreachable)], {
   leader: null,
-};
+});
 
 test.each([
   ['shown', 'Waiting for a leader: the cluster has no quorum.'],

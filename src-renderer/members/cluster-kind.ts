@@ -1,9 +1,9 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { Vacancy } from '@shared/contract/health';
 import type { Component, ComputedRef } from 'vue';
 import type { Connection } from '../connection/current';
 import type { MenuItem } from '../ui/overlays/menu';
 import type { MemberView } from './nodes';
-import type { Vacancy } from './vacancy';
 
 /** A word beside a cluster's name; `hint` explains it. */
 export interface HeaderBadge {

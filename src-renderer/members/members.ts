@@ -6,9 +6,8 @@ import { useLiveOf } from '../rpc/live';
 import { computed } from 'vue';
 import { useConnection } from '../connection/current';
 import { type Divergence, nextDivergence } from './over-time/divergence';
-import { type LeaderTrail, nextTrail } from './over-time/leader-trail';
 
-/** The latest status of each member of the connection, live; nothing while the engine does not tell it. */
+/** The latest status of each member of the connection and their health, live; nothing while the engine does not tell it. */
 export const useMembers = defineStore('members', () => {
   const { run } = useUnderWay();
   const connection = useConnection();
@@ -27,11 +26,10 @@ export const useMembers = defineStore('members', () => {
 
   const state = computed(() => (feed.stale.value ? null : feed.state.value));
 
-  const trail = computed<LeaderTrail>((before) => nextTrail(before ?? [], state.value));
   const compared = computed<Divergence | null>((before) => nextDivergence(before ?? null, state.value));
   const divergence = computed(() => (compared.value?.isConfirmed ? compared.value : null));
 
-  return { state, trail, divergence, failure: feed.failure, error: feed.error, stale: feed.stale, refresh };
+  return { state, divergence, failure: feed.failure, error: feed.error, stale: feed.stale, refresh };
 });
 
 /** Whether an election is won, or the last member that was missing knows the leader. */

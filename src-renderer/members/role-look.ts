@@ -13,7 +13,7 @@ import {
 } from '@lucide/vue';
 import type { Component } from 'vue';
 import type { MemberView } from './nodes';
-import type { NodeRole } from './role';
+import type { NodeRole } from '@shared/contract/health';
 
 /** How a role looks everywhere: a shape and a colour. Its word is in `members.role`. */
 export interface RoleLook {

@@ -49,30 +49,6 @@ export function quotaOf({ quotaBytes }: ClusterTuning): number {
   return quotaBytes || DEFAULT_QUOTA;
 }
 
-/** The latest observed change of leader, with the facts for its story. Times are ISO 8601 with milliseconds. */
-export const leaderChange = v.object({
-  leader: v.string(),
-  term: v.string(),
-  /** From etcd's own log if available. */
-  electedAt: at,
-  /**
-   * The previous leader, how and when it was lost; null for the first election. When `how` is unknown, `at` is only
-   * the latest instant that it can have been.
-   */
-  lost: v.nullable(
-    v.object({
-      node: v.string(),
-      how: v.picklist(['killed', 'stopped', 'paused', 'crashed', 'cut-off', 'unknown']),
-      at,
-    }),
-  ),
-  /** The node that had a higher term, which made the leader step down; null when none did. */
-  forcedBy: v.nullable(v.string()),
-  /** From the loss to the election, whatever happened to the system's clock; null when that is not known. */
-  afterMs: v.nullable(v.number()),
-});
-export type LeaderChange = v.InferOutput<typeof leaderChange>;
-
 export const cluster = v.object({
   id: v.string(),
   name: v.string(),
@@ -99,7 +75,8 @@ export const cluster = v.object({
   busy: v.nullable(v.picklist(['starting', 'stopping', 'deleting'])),
   /** How the links between its nodes are disturbed, the oldest first. */
   faults: v.array(lastingFault),
-  leaderChange: v.nullable(leaderChange),
+  /** When it was last started from rest. Elections before that belong to an earlier run. */
+  runningSince: at,
 });
 export type Cluster = v.InferOutput<typeof cluster>;
 

@@ -5,6 +5,7 @@ import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { clusterId } from './base/read-from';
 import { failureValue } from './base/failures';
+import { health, leader } from './health';
 
 /** A 64-bit ID as etcd prints it: lower-case hex without leading zeros. */
 const hexId = v.pipe(v.string(), v.regex(/^[0-9a-f]+$/));
@@ -165,7 +166,7 @@ export const membersState = v.object({
    * answer itself (so it may lead no more), or the endpoints lead to different clusters. Where no member shows its status,
    * only the logs of a local cluster tell it.
    */
-  leader: v.nullable(v.object({ memberId: hexId, name: v.string(), term: decimal })),
+  leader: v.nullable(leader),
   /** The different clusters that the endpoints lead to; null as long as there is no sign of more than one. */
   clusters: v.nullable(v.array(v.object({ clusterId: hexId, endpoints: v.array(v.string()) }))),
   /** The cluster's own member list, including members that no endpoint leads to. null until a member has sent it. */
@@ -174,6 +175,10 @@ export const membersState = v.object({
   isProxied: v.boolean(),
 });
 export type MembersState = v.InferOutput<typeof membersState>;
+
+/** The members' answers, and the health that follows from them. */
+const membersReport = v.object({ ...membersState.entries, health });
+export type MembersReport = v.InferOutput<typeof membersReport>;
 
 /** The listed members that vote; null while the list is not known. */
 export function votersOf(state: MembersState | null): readonly ListedMember[] | null {
@@ -220,7 +225,7 @@ export const members = {
   cancelHeld: procedure
     .input(v.object({ connection: connectionRef, ids: v.array(v.string()) }))
     .output(v.void()),
-  watch: live(v.object({ connection: connectionRef }), membersState),
+  watch: live(v.object({ connection: connectionRef }), membersReport),
   /** Asks every member now. */
   refresh: procedure.input(v.object({ connection: connectionRef })).output(v.void()),
 };

@@ -11,6 +11,12 @@ export function isDataGone(state: NodeState): boolean {
   return 'isDataGone' in state && state.isDataGone === true;
 }
 
+/** Whether the user stopped or killed the node, and it still has its data. */
+export function isDownOnPurpose(state: NodeState): boolean {
+  if (isDataGone(state)) return false;
+  return state.kind === 'stopped' || (state.kind === 'crashed' && state.byUs);
+}
+
 /** Whether the node has a readable copy of the cluster's data, as far as is known. The copy may be behind. */
 export function holdsData({ state, awaitsData }: ClusterNode): boolean {
   return !awaitsData && !isDataGone(state) && !isDataDamaged(state);

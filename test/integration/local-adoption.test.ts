@@ -16,6 +16,7 @@ import {
   nodeState,
   pidOf,
 } from '../support/local-clusters';
+import { watchElections } from '../support/elections';
 import { until } from '../support/until';
 import { forTest } from '../support/for-test';
 
@@ -60,9 +61,7 @@ describe.each(etcdFolders())('after the app was killed, with etcd $version, the 
     await allNodes(clusters, before.id, 'up');
     expect(await fixture.etcdctl(clusterOf(clusters, before.id), 'get', 'written')).toBe('written\nbefore\n');
     const first = await leader(clusters, before.id);
-    await until('the story before is known', () => {
-      return clusterOf(clusters, before.id).leaderChange?.leader === first;
-    });
+    await watchElections(clusters, before.id)(first);
 
     await clusters.killNode(before.id, first);
     expect(nodeOf(clusters, before.id, first).state).toMatchObject({ kind: 'crashed', byUs: true });

@@ -15,6 +15,7 @@ import {
   plan,
   startedCluster,
 } from '../support/local-clusters';
+import { watchElections } from '../support/elections';
 import { until } from '../support/until';
 import { forTest } from '../support/for-test';
 
@@ -28,7 +29,8 @@ describe.each(etcdFolders())('a local cluster of etcd $version', (etcd) => {
     const clusters = await fixture.open();
     const id = await startedCluster(clusters, plan(3));
     const first = await leader(clusters, id);
-    await until('the story of its election', () => clusterOf(clusters, id).leaderChange?.leader === first);
+    const electionOf = watchElections(clusters, id);
+    expect(await electionOf(first)).toMatchObject({ lost: null });
 
     await clusters.killNode(id, first);
     expect(nodeOf(clusters, id, first).state).toMatchObject({
@@ -37,12 +39,9 @@ describe.each(etcdFolders())('a local cluster of etcd $version', (etcd) => {
       byUs: true,
     });
     const second = await leader(clusters, id, first);
-    const change = await until('the story of the change', () => {
-      const told = clusterOf(clusters, id).leaderChange;
-      return told?.leader === second && told;
-    });
+    const change = await electionOf(second);
     expect(change.lost).toMatchObject({ node: first, how: 'killed' });
-    expect(change.electedAt > (change.lost?.at ?? '')).toBe(true);
+    expect(change.afterMs).toBeTypeOf('number');
 
     // The log names the leader before its health check passes.
     await nodeState(clusters, id, second, 'up');
@@ -201,20 +200,15 @@ describe('local clusters', () => {
     const clusters = await fixture.open();
     const id = await startedCluster(clusters, plan(3));
     const first = await leader(clusters, id);
+    const electionOf = watchElections(clusters, id);
     await clusters.stopNode(id, first);
     const second = await leader(clusters, id, first);
-    await until('the stop is told', () => {
-      const change = clusterOf(clusters, id).leaderChange;
-      return change?.leader === second && change.lost?.node === first && change.lost.how === 'stopped';
-    });
+    await expect.poll(() => electionOf(second)).toMatchObject({ lost: { node: first, how: 'stopped' } });
     await clusters.startNode(id, first);
     await nodeState(clusters, id, first, 'up');
     await clusters.pauseNode(id, second);
     const third = await leader(clusters, id, second);
-    await until('the pause is told', () => {
-      const change = clusterOf(clusters, id).leaderChange;
-      return change?.leader === third && change.lost?.node === second && change.lost.how === 'paused';
-    });
+    await expect.poll(() => electionOf(third)).toMatchObject({ lost: { node: second, how: 'paused' } });
   });
 
   it('refuse a second action while one is under way', async () => {

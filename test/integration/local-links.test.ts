@@ -15,6 +15,7 @@ import {
   plan,
   startedCluster,
 } from '../support/local-clusters';
+import { watchElections } from '../support/elections';
 import { until } from '../support/until';
 import { forTest } from '../support/for-test';
 
@@ -126,6 +127,7 @@ describe('the links of a local cluster', () => {
 
   it('and a pause are no reason for a new leader any more once they are whole again', async () => {
     const { clusters, id, first } = await cluster(3);
+    const electionOf = watchElections(clusters, id);
     await clusters.disturb(id, { kind: 'cut-off', node: first });
     await clusters.heal(id, null);
     await clusters.pauseNode(id, first);
@@ -133,10 +135,7 @@ describe('the links of a local cluster', () => {
     const last = await leader(clusters, id);
     await clusters.killNode(id, last);
     const second = await leader(clusters, id, last);
-    const change = await until('the story of the change', () => {
-      const told = clusterOf(clusters, id).leaderChange;
-      return told?.leader === second && told;
-    });
+    const change = await electionOf(second);
     expect(change.lost).toMatchObject({ node: last, how: 'killed' });
   });
 

@@ -22,6 +22,7 @@ import {
   startedCluster,
 } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
+import { watchElections } from '../support/elections';
 import { until } from '../support/until';
 import { forTest } from '../support/for-test';
 
@@ -167,6 +168,7 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
 
   it('when its member was removed from the cluster', async () => {
     const id = await startedCluster(clusters, plan(3));
+    const electionOf = watchElections(clusters, id);
     const removed = await leader(clusters, id);
     const rows = clusters.observer(id).state.value.rows;
     const memberId = rows.find(({ name }) => name === removed)?.status?.memberId ?? '';
@@ -180,8 +182,8 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
     const state = await nodeState(clusters, id, removed, 'exited');
     expect(state.reason?.trouble, state.tail.join('\n')).toBe('removed-from-cluster');
     expect(nodeOf(clusters, id, removed).isRemoved).toBe(true);
-    const lost = await until('the story tells of it', () => clusterOf(clusters, id).leaderChange?.lost);
-    expect(lost.how).toBe('unknown');
+    const election = await electionOf(await leader(clusters, id, removed));
+    expect(election.lost).toMatchObject({ node: removed, how: 'unknown' });
   });
 });
 

@@ -12,6 +12,13 @@ class SetBack {
   #forward = 0;
   /** How far the time of day was ahead of the steady clock at the last look. Milliseconds. */
   #ahead = { least: -Infinity, most: Infinity };
+  #lastWall = Date.now();
+  #jumps: readonly number[] = [];
+
+  /** For each step forward, the earliest time that the clock can have jumped to. These move back with the clock. Microseconds. */
+  get jumps(): readonly number[] {
+    return this.#jumps.map((at) => at - this.total);
+  }
 
   /** How far the time of day has fallen behind the steady clock, by steps in both directions. Microseconds. */
   lag(): number {
@@ -24,8 +31,11 @@ class SetBack {
     const [before, wall, after] = [performance.now(), Date.now(), performance.now()];
     const ahead = { least: wall - after, most: wall - before };
     this.total += stepOf(this.#ahead.least - ahead.most);
-    this.#forward += stepOf(ahead.least - this.#ahead.most);
+    const forward = stepOf(ahead.least - this.#ahead.most);
+    if (forward > 0) this.#jumps = [...this.#jumps, this.#lastWall * 1000 + forward + this.total];
+    this.#forward += forward;
     this.#ahead = ahead;
+    this.#lastWall = wall;
     return this.total;
   }
 }

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
-import type { LeaderChange } from '@shared/contract/local';
 import type { LogRow } from '@shared/contract/logs';
 import type { MemberStatus } from '@shared/contract/members';
 import { errorText } from '../../base/failure';
@@ -12,8 +11,7 @@ import { NodeLog } from '../../logs/node-log';
 import { MemberObserver } from '../../members/observer';
 import type { ObservedEndpoint } from '../../members/row';
 import { folderHolder } from '../process/folder-holder';
-import type { Loss, Passing } from './leader-story';
-import { LeaderStory } from './leader-story';
+import { LoggedLeader } from './logged-leader';
 import { cutLargeLog, runBegin } from '../node/log-file';
 import { nodeOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
@@ -34,7 +32,7 @@ export interface ClusterWatchOptions {
   readonly log: Log;
   /** Why the other nodes do not reach one; null when they do. */
   readonly shutOut: (node: LocalNode) => FailureValue | null;
-  /** Called when the latest change of leader is a new one. */
+  /** Called shortly after the logs tell of an election. */
   readonly changed: () => void;
   /** Called with what the members that serve last answered, at each answer. The list is empty when they all hide their status. */
   readonly served: (statuses: readonly MemberStatus[]) => void;
@@ -56,9 +54,9 @@ export class ClusterWatch implements Disposable {
   readonly #nodes: readonly LocalNode[];
   readonly #options: ClusterWatchOptions;
   readonly #store = new DisposableStore();
-  readonly #story = new LeaderStory();
+  readonly #byLog = new LoggedLeader();
   readonly #logs = new Map<string, NodeLog>();
-  readonly #paused = new Set<LocalNode>();
+  #paused: readonly LocalNode[] = [];
   #endpoints: readonly ObservedEndpoint[] = [];
   #afterElection: ReturnType<typeof setTimeout> | undefined;
 
@@ -66,7 +64,7 @@ export class ClusterWatch implements Disposable {
     this.#nodes = nodes;
     this.#options = options;
     this.begin(new Date());
-    const leaderByLog = () => this.#story.leader();
+    const leaderByLog = () => this.#byLog.leader();
     this.observer = this.#store.add(
       new MemberObserver({
         intervalMs: options.refreshMs,
@@ -82,8 +80,8 @@ export class ClusterWatch implements Disposable {
     this.#store.add(this.observer.state.onChange(() => this.observe()));
   }
 
-  get leaderChange(): LeaderChange | null {
-    return this.#story.change();
+  get runningSince(): Date {
+    return this.#byLog.since;
   }
 
   /**
@@ -103,7 +101,7 @@ export class ClusterWatch implements Disposable {
 
   /** The cluster runs since `since`; log lines from before belong to an earlier run. */
   begin(since: Date): void {
-    this.#story.begin(since.toISOString());
+    this.#byLog.begin(since);
   }
 
   /**
@@ -120,41 +118,17 @@ export class ClusterWatch implements Disposable {
   }
 
   nodeStarts(node: LocalNode): void {
-    this.#story.nodeStarts(node.name);
-  }
-
-  /** Records that a node is lost. Call it before acting on the node, so that no election comes first. */
-  lose(node: LocalNode, how: Loss['how'], at = new Date().toISOString()): void {
-    this.#story.lose({ node: node.name, how, at });
-    this.observer.expectChange();
-  }
-
-  /** Records that a pause or a cut of a node is over. */
-  regain(node: LocalNode, how: Passing): void {
-    this.#story.regain(node.name, how);
-  }
-
-  /** Whether its member votes, as far as it has told. */
-  votes(node: LocalNode): boolean {
-    if (node.isRemoved) return false;
-    const { rows } = this.observer.state.value;
-    return rows.find(({ endpoint }) => endpoint === clientUrl(node.record))?.status?.isLearner !== true;
+    this.#byLog.nodeStarts(node.name);
   }
 
   /** A node got a process, lost it, or was paused, by us or by somebody else. */
   nodesChanged(): void {
     // Nodes that are kept running may outlive this watch.
     if (this.#store.disposed) return;
-    for (const node of this.#nodes) {
-      if (node.lives) this.log(node);
-      const since = node.process?.pausedSince ?? null;
-      if (since === null) {
-        if (this.#paused.delete(node) && node.lives) this.regain(node, 'paused');
-      } else if (!this.#paused.has(node)) {
-        this.#paused.add(node);
-        this.lose(node, 'paused', since);
-      }
-    }
+    for (const node of this.#nodes) if (node.lives) this.log(node);
+    const paused = this.#nodes.filter((node) => node.process?.pausedSince);
+    if (paused.some((node) => !this.#paused.includes(node))) this.observer.expectChange();
+    this.#paused = paused;
     const endpoints = this.#nodes.map((node) => ({
       url: clientUrl(node.record),
       name: node.name,
@@ -176,13 +150,11 @@ export class ClusterWatch implements Disposable {
 
   /** Updates each node's health from what is known now. */
   observe(): void {
-    const { leader } = this.observer.state.value;
-    if (leader) this.#story.sawLeader(leader.term);
     const rows = new Map(this.observer.state.value.rows.map((row) => [row.endpoint, row]));
     const served: MemberStatus[] = [];
     for (const node of this.#nodes) {
       const row = rows.get(clientUrl(node.record));
-      const lacksLeader = this.#story.lacksLeader(node.name);
+      const lacksLeader = this.#byLog.lacksLeader(node.name);
       node.observe({ row, lacksLeader, shutOut: this.#options.shutOut(node) });
       if (node.serves && row?.status && row.failure === null) served.push(row.status);
       // The system does not report the end of a process that is not our child, so check one whose member is
@@ -202,12 +174,13 @@ export class ClusterWatch implements Disposable {
 
   /** Handles a line of a node's log. Lines of earlier runs arrive, too, and say nothing about this run. */
   #logged(node: LocalNode | undefined, line: LogRow): void {
-    const before = this.#story.leader();
-    if (this.#story.take(line)) {
-      const now = this.#story.leader();
+    const before = this.#byLog.leader();
+    if (this.#byLog.take(line)) {
+      const now = this.#byLog.leader();
       if (now !== null && now.term !== before?.term) this.#tellLogged();
       this.#afterElection ??= setTimeout(() => {
         this.#afterElection = undefined;
+        this.#options.changed();
         this.#tellLogged();
         void this.observer.refresh();
       }, ELECTION_MS);
@@ -222,7 +195,6 @@ export class ClusterWatch implements Disposable {
   }
 
   #tellLogged(): void {
-    this.#options.changed();
     this.observe();
     this.observer.reread();
   }

@@ -16,7 +16,6 @@ import { mustLive, refuseHeldData, refuseOnWindows } from './refusals';
 import { DataFaults } from '../membership/data-faults';
 import { ClusterLinks } from '../links/cluster-links';
 import { LocalNode } from '../node/node';
-import { isCrash } from '../node/node-fate';
 import { MENDED_BY_ETCD } from '../node/trouble';
 import { isGone } from '../data/folders';
 import { eraseLeftovers } from '../data/leftovers';
@@ -26,7 +25,7 @@ import { startAll } from '../membership/join-in-turn';
 import { Membership } from '../membership/membership';
 import { noteListed, noteListedOnDisk } from '../membership/removed';
 import { Recovery } from '../recovery/recovery';
-import type { ClusterRecord, NodeFate, NodeRecord } from '../record/record';
+import type { ClusterRecord, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
 import { learnersHad, mostLearners, refuseFewerLearners } from '../record/learners';
@@ -71,7 +70,7 @@ export class LocalCluster implements Disposable {
     save: () => this.#saver.save(),
     start: (node) => this.#runner.start([node]),
   });
-  /** What follows the nodes has this same list. */
+  /** The watch, the links and the other parts share this array. */
   readonly #nodes: LocalNode[];
   readonly #around: ClusterSurroundings;
   readonly #busy: Busy;
@@ -102,9 +101,7 @@ export class LocalCluster implements Disposable {
     const { links, log } = around;
     this.links = new ClusterLinks(links, {
       id: this.id,
-      votes: (node) => this.watch.votes(node),
-      lose: (node) => this.watch.lose(node, 'cut-off'),
-      regain: (node) => this.watch.regain(node, 'cut-off'),
+      expectChange: () => this.watch.observer.expectChange(),
       nodes: this.nodes,
       changed: () => this.#publish(),
       log,
@@ -397,7 +394,7 @@ export class LocalCluster implements Disposable {
     const events = {
       changed: () => this.#nodeChanged(),
       recordChanged: () => void this.#saver.keepSaved(),
-      ended: (fate: NodeFate) => this.#nodeEnded(record.name, fate),
+      ended: () => this.#nodeEnded(record.name),
     };
     return new LocalNode(record, { clusterFolder, electionMs, table, events });
   }
@@ -446,8 +443,7 @@ export class LocalCluster implements Disposable {
     this.#publish();
   }
 
-  #nodeEnded(name: string, fate: NodeFate): void {
-    if (isCrash(fate)) this.watch.lose(this.node(name), 'crashed', fate.at);
+  #nodeEnded(name: string): void {
     this.links.closeSoon(this.node(name));
     this.#etcd.lookAtData();
     void this.#saver.keepSaved();
@@ -463,7 +459,7 @@ export class LocalCluster implements Disposable {
       nodes: this.nodes.map((node) => node.snapshot(isBusy(node), this.recovery.isUnfinished)),
       busy: this.#busy.cluster,
       faults: [...this.links.faults],
-      leaderChange: this.watch.leaderChange,
+      runningSince: this.watch.runningSince.toISOString(),
       recoveryUndone: this.#record.recoveryUndone ?? false,
     });
   }

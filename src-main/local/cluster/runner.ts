@@ -116,7 +116,7 @@ export class Runner {
     await Promise.race([saver.keepSaved(), pause(SAVE_FIRST_MS)]);
     const leader = watch.observer.state.value.leader?.name;
     await stopNodes(nodes, leader, async (node) => {
-      watch.lose(node, 'stopped');
+      watch.observer.expectChange();
       await node.stop(node.name === leader ? handOverMs : 0);
     });
   }
@@ -131,8 +131,7 @@ export class Runner {
   /** Sends SIGKILL, unless the node has already ended. */
   async kill(node: LocalNode): Promise<void> {
     if (!node.lives) return;
-    const at = new Date().toISOString();
-    this.#cluster.watch.lose(node, 'killed', at);
-    await node.kill(at);
+    this.#cluster.watch.observer.expectChange();
+    await node.kill(new Date().toISOString());
   }
 }

@@ -5,7 +5,7 @@ import type { ClusterRecord } from '../record/record';
 /** What is known of a cluster besides its record. `written`: see `writtenBy`. */
 interface Known extends Pick<
   Cluster,
-  'folder' | 'isFolderGone' | 'nodes' | 'busy' | 'faults' | 'leaderChange' | 'recoveryUndone'
+  'folder' | 'isFolderGone' | 'nodes' | 'busy' | 'faults' | 'runningSince' | 'recoveryUndone'
 > {
   readonly written: string | null;
 }

@@ -1,8 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { LastingFault, LinkFault } from '@shared/contract/links';
-import { reachedBy } from '@shared/contract/links';
-import { quorumOf } from '@shared/etcd/quorum';
 import { errorText, Failure } from '../../base/failure';
 import type { Log } from '../../base/log';
 import type { LocalNode } from '../node/node';
@@ -15,11 +13,8 @@ import type { Place } from './protocol';
 interface Linked {
   readonly id: string;
   readonly nodes: readonly LocalNode[];
-  readonly votes: (node: LocalNode) => boolean;
-  /** Called for each node that is about to lose the majority. */
-  readonly lose: (node: LocalNode) => void;
-  /** Called for each node that has the majority again. */
-  readonly regain: (node: LocalNode) => void;
+  /** Called before the faults change, which may cause an election. */
+  readonly expectChange: () => void;
   /** Called when the faults have changed. */
   readonly changed: () => void;
   readonly log: Log;
@@ -131,27 +126,12 @@ export class ClusterLinks {
     return named;
   }
 
-  /** The running nodes that faults keep from a majority, so that they cannot lead. */
-  #apart(faults: readonly LastingFault[]): readonly LocalNode[] {
-    const voters = this.#cluster.nodes.filter((node) => this.#cluster.votes(node));
-    const living = voters.filter(({ lives }) => lives);
-    const reached = reachedBy(
-      faults.map(({ fault }) => fault),
-      living.map(({ name }) => name),
-    );
-    return living.filter(({ name }) => (reached.get(name)?.length ?? 0) < quorumOf(voters.length));
-  }
-
   async #set(faults: readonly LastingFault[]): Promise<void> {
-    const [before, after] = [this.#apart(this.#faults), this.#apart(faults)];
-    // Told first, so that no election comes before its cause.
-    for (const node of after) if (!before.includes(node)) this.#cluster.lose(node);
+    this.#cluster.expectChange();
     this.#faults = faults;
     // The timeline dates a heal by this call, so it comes before the links change.
     this.#cluster.changed();
     await this.#rule();
-    for (const node of before) if (!after.includes(node)) this.#cluster.regain(node);
-    this.#cluster.changed();
   }
 
   #rule(): Promise<void> {

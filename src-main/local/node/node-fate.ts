@@ -105,8 +105,3 @@ function diskIsFull(folder: string): boolean {
 export function saysRemoved(fate: NodeFate): boolean {
   return fate.kind === 'exited' && fate.reason.trouble === 'removed-from-cluster';
 }
-
-/** Whether a node ended although nobody meant it to. A member that was removed ends by itself, which is no crash. */
-export function isCrash(fate: NodeFate): fate is Extract<NodeFate, { kind: 'exited' | 'crashed' }> {
-  return fate.kind === 'exited' ? !saysRemoved(fate) : fate.kind === 'crashed' && !fate.byUs;
-}

@@ -9,8 +9,7 @@ import type { useConnection } from '../../connection/current';
 import type { useRemotes } from '../../connection/remotes';
 import type { StorePart } from '../../connection/store-part.fixture';
 import type { useMembers } from '../../members/members';
-import { sampleMembers, sampleRow } from '../../members/sample';
-import { useRemoteStory } from './remote-story';
+import { sampleMembers, sampleRow, withHealth } from '../../members/sample';
 import RemoteTrouble from './RemoteTrouble.vue';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -53,7 +52,7 @@ const failing = (failure: FailureValue): MembersState => ({
   leader: null,
 });
 function show(state: MembersState) {
-  members.state = state;
+  members.state = withHealth(state);
   const wrapper = mount(RemoteTrouble);
   const press = (name: string) =>
     wrapper
@@ -62,15 +61,10 @@ function show(state: MembersState) {
       ?.trigger('click');
   return { wrapper, press, buttons: wrapper.findAll('button').map((each) => each.text()) };
 }
-const story = (state: MembersState) =>
-  useRemoteStory()(state, null)
-    .map(({ text }) => text)
-    .join(' ');
 
 test('a refused user is no outage: the button that helps signs in', async () => {
   const state = failing({ code: 'AUTH_FAILED', data: { endpoint: 'http://a:1', user: 'ann' } });
   const { press, buttons } = show(state);
-  expect(story(state)).toBe('You need to sign in');
   expect(buttons[0]).toBe('Sign in…');
   await press('Sign in…');
   expect(remotes.asking).toEqual({ about: 'signIn', id: 'r1' });
@@ -80,15 +74,9 @@ test('when no endpoint answers the buttons try again or edit, and nobody says th
   const state = failing(refused);
   const { wrapper, press, buttons } = show(state);
   expect(buttons).toEqual(['Retry now', 'Edit…']);
-  expect(`${wrapper.text()} ${story(state)}`).not.toMatch(/no leader|nobody leads/i);
+  expect(wrapper.text()).not.toMatch(/no leader|nobody leads/i);
   await press('Retry now');
   expect(members.refresh).toHaveBeenCalledOnce();
-});
-
-test('the header names no leader that the ring does not know', () => {
-  const state = { ...sampleMembers([sampleRow(0, { failure: refused }), sampleRow(1)]), leader: null };
-  expect(story(state)).toContain('still name a leader that does not answer');
-  expect(story(state)).not.toContain('n1');
 });
 
 test('of different clusters each can be chosen, and says how it differs', async () => {
@@ -96,7 +84,6 @@ test('of different clusters each can be chosen, and says how it differs', async 
   const state = { ...sampleMembers([sampleRow(0), sampleRow(1)]), leader: null, clusters };
   const { wrapper } = show(state);
   expect(wrapper.get('[role="alert"]').text()).toContain('These endpoints lead to different clusters');
-  expect(story(state)).toContain('These endpoints lead to different clusters');
   const [, second] = wrapper.findAll('li');
   expect(second?.text()).toContain(endpoints[1]);
   await second?.get('button').trigger('click');

@@ -5,7 +5,6 @@ import { useConnection } from '../../connection/current';
 import { useRemotes } from '../../connection/remotes';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
-import { conditionOf } from '../../members/remote-members';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import DeadEndpoints from './DeadEndpoints.vue';
@@ -16,7 +15,11 @@ const connection = useConnection();
 const members = useMembers();
 const remotes = useRemotes();
 
-const condition = computed(() => conditionOf(members.state));
+const outage = computed(() => members.state?.health.outage);
+const signIn = computed(() => outage.value === 'signIn');
+const failed = computed(() =>
+  (members.state?.rows ?? []).flatMap(({ endpoint, failure }) => (failure ? { endpoint, failure } : [])),
+);
 function ask(about: 'edit' | 'signIn'): void {
   if (connection.remote) remotes.asking = { about, id: connection.remote.id };
 }
@@ -36,22 +39,13 @@ function ask(about: 'edit' | 'signIn'): void {
   >
     <UiButton @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>
   </DifferentClusters>
-  <DeadEndpoints
-    v-else-if="condition.kind === 'dead'"
-    class="flex-1 border-t border-line"
-    :endpoints="condition.endpoints"
-    :sign-in="condition.signIn"
-  >
-    <UiButton v-if="condition.signIn" variant="primary" :icon="KeyRound" @click="ask('signIn')">
+  <DeadEndpoints v-else-if="outage" class="flex-1 border-t border-line" :endpoints="failed" :sign-in="signIn">
+    <UiButton v-if="signIn" variant="primary" :icon="KeyRound" @click="ask('signIn')">
       {{ t('connections.remote.signIn') }}
     </UiButton>
-    <UiButton
-      :variant="condition.signIn ? undefined : 'primary'"
-      :icon="RotateCw"
-      @click="void members.refresh()"
-    >
+    <UiButton :variant="signIn ? undefined : 'primary'" :icon="RotateCw" @click="void members.refresh()">
       {{ t('connections.remote.retry') }}
     </UiButton>
-    <UiButton v-if="!condition.signIn" @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>
+    <UiButton v-if="!signIn" @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>
   </DeadEndpoints>
 </template>

@@ -7,7 +7,14 @@ import type { useConnection } from '../../connection/current';
 import type { StorePart } from '../../connection/store-part.fixture';
 import type { ClusterParts } from '../../members/cluster-kind';
 import type { useMembers } from '../../members/members';
-import { memberIds, sampleList, sampleMembers, sampleRow, sampleStatus } from '../../members/sample';
+import {
+  memberIds,
+  sampleList,
+  sampleMembers,
+  sampleRow,
+  sampleStatus,
+  withHealth,
+} from '../../members/sample';
 import { remoteKind } from './remote-kind';
 
 const shown: StorePart<typeof useConnection, 'remote' | 'readOnly'> = {
@@ -35,7 +42,7 @@ beforeEach(() => {
 });
 
 function partsOf(state: MembersState): ClusterParts | null {
-  members.state = state;
+  members.state = withHealth(state);
   let parts: ClusterParts | null = null as ClusterParts | null;
   const view = defineComponent({
     setup() {

@@ -1,20 +1,21 @@
 import { CircleAlert, Lock, LockOpen, ShieldOff, UserRound } from '@lucide/vue';
 import type { RemoteConnection } from '@shared/contract/connections';
+import type { MembersReport } from '@shared/contract/members';
 import { computed, ref, watch } from 'vue';
 import { useConnection } from '../../connection/current';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
-import type { ClusterKind, HeaderBadge } from '../../members/cluster-kind';
+import type { ClusterKind, HeaderBadge, StoryLine } from '../../members/cluster-kind';
+import { headlineLine } from '../../members/headline';
 import { useMembers } from '../../members/members';
 import { leaderOf } from '../../members/nodes';
 import { isOutOfReach, viewRemoteMembers } from '../../members/remote-members';
-import { vacancyOf } from '../../members/vacancy';
+import { formatNumber } from '../../words/format';
 import { useMemberFacts } from './facts';
 import RemoteAccount from './RemoteAccount.vue';
 import RemoteButtons from './RemoteButtons.vue';
 import { useConnectionActions } from './connection-actions';
 import { useMemberActions } from './member-actions';
-import { useRemoteStory } from './remote-story';
 import RemoteTrouble from './RemoteTrouble.vue';
 
 /** A remote cluster in the cluster view: its members as they answer. Their processes cannot be controlled. */
@@ -23,10 +24,9 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
   const members = useMembers();
   const actions = useConnectionActions();
   const memberActions = useMemberActions();
-  const storyOf = useRemoteStory();
   const factsOf = useMemberFacts();
 
-  const views = computed(() => viewRemoteMembers(members.state, members.trail));
+  const views = computed(() => viewRemoteMembers(members.state));
   const leader = computed(() => leaderOf(views.value));
   const chosenId = ref<string | null>(null);
   watch(
@@ -83,10 +83,10 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
       badges: badgesOf(remote),
       story: members.error
         ? [{ icon: CircleAlert, tone: 'text-danger', text: t('connections.remote.unconnected') }]
-        : storyOf(members.state, leader.value),
+        : storyLines(members.state),
       ringLabel: t('connections.remote.ring', { name }),
       linkTrouble: () => null,
-      vacancy: members.state && !members.state.leader ? vacancyOf(members.state) : null,
+      vacancy: members.state?.health.vacancy ?? null,
       elected: null,
       members: views.value,
       chosen: chosen.value,
@@ -104,6 +104,20 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
     return view ? memberActions.menu(view) : [];
   };
   return { parts, choose, menuOf, draw: computed(() => null) };
+}
+
+/** The headline, and how many endpoints answer. */
+function storyLines(report: MembersReport | null): readonly StoryLine[] {
+  if (!report) return [headlineLine({ kind: 'connecting' })];
+  const { headline, answering: up, outage, unasked } = report.health;
+  if (up === 0 || outage) return [headlineLine(headline)];
+  const total = report.rows.length;
+  const answering = t('connections.remote.up', { up, n: total }, total);
+  const text =
+    unasked > 0
+      ? t('connections.remote.unasked', { answering, n: formatNumber(unasked) }, unasked)
+      : answering;
+  return [headlineLine(headline), { icon: null, tone: 'text-ink-muted', text }];
 }
 
 export const remoteKind: ClusterKind = {

@@ -1,37 +1,33 @@
 <script setup lang="ts">
-import { holdsData } from '@shared/local/running';
+import { holdsData, isDownOnPurpose } from '@shared/local/running';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
-import { isVoter } from '../../members/role';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { useClusterActions } from './cluster-actions';
 import FaultBar from './faults/FaultBar.vue';
 import { isApart } from './faults/words';
 import { useNodes } from './node/use-nodes';
-import { failsBySetup, obstacleOf } from './obstacle';
-import { isDownOnPurpose, tellStory } from './story';
+import { failsBySetup } from './obstacle';
 
 /** What lasts and has a way back: the faults of links, and a lost majority whose data may be gone. */
-const { cluster, nodes, quorum, named } = useNodes();
+const { cluster, nodes, health } = useNodes();
 const { menu } = useClusterActions();
 
 const ways = computed(() => {
-  if (!cluster.value || isApart(cluster.value)) return [];
+  if (!cluster.value || !health.value || isApart(cluster.value)) return [];
   if (cluster.value.nodes.every(({ state }) => failsBySetup(state))) return [];
-  const { kind } = tellStory(cluster.value, nodes.value, quorum.value, named.value);
-  const resting = nodes.value.filter((view) => isVoter(view) && isDownOnPurpose(view.node.state));
-  const hasFallen = kind === 'fallen' && resting.length < quorum.value.needed;
-  const isLost = hasFallen || (kind === 'no-leader' && quorum.value.kind !== 'held');
+  const { headline, quorum } = health.value;
+  const resting = nodes.value.filter(({ isVoter, node }) => isVoter && isDownOnPurpose(node.state));
+  const hasFallen = headline.kind === 'fallen' && resting.length < quorum.needed;
+  const isLost = hasFallen || (headline.kind === 'no-leader' && quorum.kind !== 'held');
   if (!isLost) return [];
   const hasData = cluster.value.nodes.some(holdsData);
   return menu(cluster.value, hasData ? ['recover', 'restore'] : ['restore']).filter(
     (item) => item.kind === 'item',
   );
 });
-const lacksData = computed(
-  () => cluster.value !== null && obstacleOf(cluster.value, nodes.value, quorum.value)?.kind === 'data',
-);
+const lacksData = computed(() => health.value?.obstacle?.kind === 'data');
 </script>
 
 <template>

@@ -2,7 +2,6 @@
 import { isServing } from '@shared/contract/nodes';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
-import { isVoter } from '../../members/role';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import { registerLocalCommands } from './commands';
 import ChangeEtcd from './create/ChangeEtcd.vue';
@@ -28,21 +27,20 @@ registerLocalCommands();
 provideLocalRemedies();
 
 const asked = computed(() => clusters.clusters.find(({ id }) => id === clusters.asking?.cluster) ?? null);
-const { cluster: shown, nodes, quorum, hasQuorum } = useNodes();
-const voters = computed(() =>
-  shown.value?.id === asked.value?.id ? quorum.value.voters : (asked.value?.nodes.length ?? 0),
-);
+const { cluster: shown, nodes, health, hasQuorum } = useNodes();
+const quorum = computed(() => (shown.value?.id === asked.value?.id ? health.value?.quorum : undefined));
+const voters = computed(() => quorum.value?.voters ?? asked.value?.nodes.length ?? 0);
 const ofNode = computed(() => {
   const { asking } = clusters;
   return asking && 'node' in asking ? asked.value?.nodes.find(({ name }) => name === asking.node) : null;
 });
-const votes = computed(() => !nodes.value.some((view) => view.name === ofNode.value?.name && !isVoter(view)));
+const votes = computed(() => !nodes.value.some((view) => view.name === ofNode.value?.name && !view.isVoter));
 /** Whether a voter is not known to be up. */
-const isShort = computed(() => quorum.value.kind === 'none-up' || quorum.value.up < quorum.value.voters);
+const isShort = computed(() => (quorum.value?.up ?? 0) < voters.value);
 /** The unhealthy voting nodes, except the one that the dialog is about. */
 const unwell = computed(() =>
   nodes.value
-    .filter((view) => isVoter(view) && !view.node.joins && view.name !== ofNode.value?.name)
+    .filter((view) => view.isVoter && !view.node.joins && view.name !== ofNode.value?.name)
     .filter(({ node }) => !isServing(node.state) || node.diskFails)
     .map(({ name }) => name),
 );

@@ -1,10 +1,10 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defineComponent } from 'vue';
 import type { ClusterParts } from '../../members/cluster-kind';
-import { sampleCluster, sampleNode } from '../../members/sample';
+import { sampleCluster, sampleMembers, sampleNode } from '../../members/sample';
 import { fakeInfo, sampleInfo } from '../../rpc/fake-engine.fixture';
 import type { useMembers } from '../../members/members';
 import type { useConnection } from '../../connection/current';
@@ -70,7 +70,11 @@ describe('a cluster of this machine in the cluster view', () => {
       ...sampleNode(index, { kind: 'stopped' }),
       joins: 'voter' as const,
     }));
-    const texts = () => partsShown()?.story.map(({ text }) => text);
+    onTestFinished(() => void (members.state = null));
+    const texts = () => {
+      members.state = sampleMembers(undefined, {}, { cluster: clusters.current });
+      return partsShown()?.story.map(({ text }) => text);
+    };
     const line = 'n2, n3 have not finished joining; start them to continue';
     clusters.current = { ...sampleCluster(), nodes: [sampleNode(0), ...rest] };
     expect(texts()).toContain(line);

@@ -5,22 +5,19 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import type { ClusterKind, HeaderBadge } from '../../members/cluster-kind';
 import { useMembers } from '../../members/members';
-import { lacksQuorum } from '../../members/nodes';
-import { vacancyOf, type Vacancy } from '../../members/vacancy';
 import BelowStory from './BelowStory.vue';
 import ClusterButtons from './ClusterButtons.vue';
 import { menuOfCluster, useClusterActions } from './cluster-actions';
 import { useClusters } from './state/clusters';
 import { linksHindrance } from './faults/hindrance';
-import { isApart, linkTrouble } from './faults/words';
+import { linkTrouble } from './faults/words';
 import { announceFailure } from '../../words/announce';
 import { useNodeFacts } from './node/facts';
 import NodeAccount from './node/NodeAccount.vue';
 import NodeLogButton from './node/NodeLogButton.vue';
 import NodeToolbar from './node/NodeToolbar.vue';
 import { useJustElected } from './just-elected';
-import { settled, type Story, tellStory } from './story';
-import { movedLines, notJoinedLines, outsideLines, stalledLines, useStoryLines } from './story-lines';
+import { storyLines } from './story-lines';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
 
@@ -28,10 +25,9 @@ import { useNodes } from './node/use-nodes';
 function useLocalCluster(): ReturnType<ClusterKind['use']> {
   const clusters = useClusters();
   const members = useMembers();
-  const { cluster, nodes, named, quorum, chosen } = useNodes();
+  const { cluster, nodes, health, chosen } = useNodes();
   const actions = useClusterActions();
   const nodeActions = useNodeActions();
-  const linesOf = useStoryLines();
   const factsOf = useNodeFacts();
 
   const kept: HeaderBadge = {
@@ -42,44 +38,24 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
     hint: t('local.header.keptHint'),
   };
 
-  const story = computed(() =>
-    cluster.value ? tellStory(cluster.value, nodes.value, quorum.value, named.value) : null,
-  );
-  const vacancy = computed((): Vacancy | null => {
-    if (story.value?.kind === 'starting') return null;
-    if (quorum.value.kind === 'lost') return 'noQuorum';
-    if (story.value?.kind === 'no-leader' && lacksQuorum(nodes.value, quorum.value)) return 'noQuorum';
-    return named.value || !members.state ? null : vacancyOf(members.state);
-  });
   /** The nodes run, and tell the rest only to users. */
   const refusal = computed(() => members.state?.rows.find(keepsStatus)?.failure ?? null);
-  const elected = useJustElected(story, () => quorum.value.kind === 'held');
-  /** An election that is news is told with its cause. */
-  const told = computed<Story | null>(
-    (before) => story.value && (elected.value ? story.value : settled(story.value, nodes.value, before)),
-  );
+  const news = useJustElected(() => health.value?.headline);
   const parts = computed(() => {
     const shown = cluster.value;
     if (!shown) return null;
     const { name } = shown;
+    const { afterMs = null, lackedQuorum = false } = news.value ?? {};
     return {
       name,
       menuLabel: t('local.header.menu', { name }),
       menu: actions.menu(shown, menuOfCluster),
       badges: shown.keepRunning ? [kept] : [],
-      story: told.value
-        ? [
-            ...linesOf(told.value, quorum.value, isApart(shown)),
-            ...notJoinedLines(shown, told.value),
-            ...(isApart(shown) ? [] : stalledLines(shown)),
-            ...movedLines(shown, quorum.value),
-            ...outsideLines(shown, members.state),
-          ]
-        : [],
+      story: storyLines(shown, members.state, news.value !== null),
       ringLabel: t('members.ring.label', { name }),
       linkTrouble: (from: string, to: string) => linkTrouble(shown, from, to),
-      vacancy: vacancy.value,
-      elected: elected.value,
+      vacancy: health.value?.vacancy ?? null,
+      elected: afterMs === null ? null : { afterMs, lackedQuorum },
       members: nodes.value,
       chosen: chosen.value,
       detailLabel: t('members.detail.label', { name: chosen.value?.name ?? '' }),

@@ -4,7 +4,6 @@ import { flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { describe, expect, it, vi } from 'vitest';
 import { effectScope } from 'vue';
-import { viewNodes } from '../../members/nodes';
 import { readAgainAfterOutage } from '../../members/outage';
 import {
   asksForUser,
@@ -15,6 +14,7 @@ import {
   sampleRow,
   sampleStatus,
   up,
+  sampleViews,
 } from '../../members/sample';
 import StoppedCluster from '../../members/StoppedCluster.vue';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
@@ -55,6 +55,7 @@ const exitedWith = (trouble: Trouble): NodeState => ({
 async function becomes(states: readonly NodeState[]): Promise<Cluster> {
   const cluster = sampleCluster(states);
   clusters.send({ clusters: [cluster], unreadable: [] });
+  members.send(sampleMembers([], { leader: null }, { cluster }));
   await flushPromises();
   return cluster;
 }
@@ -68,7 +69,7 @@ async function shown(states: readonly NodeState[]): Promise<Cluster> {
 /** Why the last node cannot be replaced, and why not removed. */
 function whyNotLeave(cluster: Cluster) {
   const { hindrance } = useNodeActions();
-  return viewNodes(cluster, null)
+  return sampleViews(cluster, null)
     .slice(-1)
     .flatMap((view) => [hindrance('replaceNode', view), hindrance('removeNode', view)]);
 }
@@ -113,11 +114,11 @@ it('a cluster with hidden members and no leader can be recovered, although most 
   const cluster = await shown([unhealthy('no-leader'), unhealthy('no-leader'), killed]);
   const { hindrance } = useClusterActions();
   await flushPromises();
-  const hidden = { ...sampleMembers([0, 1].map((index) => sampleRow(index, asksForUser))), list: null };
-  members.send({ ...hidden, leader: null });
+  const hidden = [0, 1].map((index) => sampleRow(index, asksForUser));
+  members.send(sampleMembers(hidden, { leader: null }, { cluster }));
   await flushPromises();
   expect(hindrance('recover', cluster)).toBeNull();
-  members.send(hidden);
+  members.send(sampleMembers(hidden, {}, { cluster }));
   await flushPromises();
   expect(hindrance('recover', cluster)).toMatch(/^Not needed/);
 });
@@ -161,10 +162,10 @@ it('no node can take the lead from a member that runs outside Quorate', async ()
   const { hindrance } = useNodeActions();
   await flushPromises();
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { leader: 'ff' }) }));
-  const state = { ...sampleMembers(rows), leader: { memberId: 'ff', name: 'hand', term: '7' } };
+  const state = sampleMembers(rows, { leader: { memberId: 'ff', name: 'hand', term: '7' } }, { cluster });
   members.send(state);
   await flushPromises();
-  const whyNot = viewNodes(cluster, state).map((view) => hindrance('lead', view));
+  const whyNot = sampleViews(cluster, state).map((view) => hindrance('lead', view));
   expect(whyNot).toEqual(Array(3).fill('hand leads, and it runs outside Quorate'));
 });
 
@@ -226,7 +227,7 @@ it('a read that failed for lack of a leader is repeated while the members hide t
   }));
   scope.run(() => readAgainAfterOutage(() => ({ code: 'NO_LEADER', data }), read));
   await flushPromises();
-  members.send({ ...sampleMembers(), rows, leader: null });
+  members.send(sampleMembers(rows, { leader: null }));
   await flushPromises();
   vi.advanceTimersByTime(5000);
   scope.stop();
@@ -321,7 +322,7 @@ describe('nodes that run on deleted data', () => {
     ['at once when the others have a quorum', [losing, up, up], 1],
   ])('are killed %s', async (_, states, unasked) => {
     fakeEngine.local.killNode.mockResolvedValue();
-    const [first] = viewNodes(await shown(states), null);
+    const [first] = sampleViews(await shown(states), null);
     if (first) useNodeActions().run('kill', first);
     expect(fakeEngine.local.killNode).toHaveBeenCalledTimes(unasked);
     confirm();

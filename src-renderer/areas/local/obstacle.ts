@@ -1,36 +1,6 @@
 import type { FailureCode } from '@shared/contract/base/failures';
-import { groupsOf } from '@shared/contract/links';
-import type { Cluster } from '@shared/contract/local';
 import type { NodeState, Trouble } from '@shared/contract/nodes';
-import { isDataDamaged, isDataGone } from '@shared/local/running';
-import { isRunningNode, type NodeView } from '../../members/nodes';
-import type { Quorum } from '../../members/quorum';
-import { isVoter } from '../../members/role';
-
-/** Why one step does not bring a lost quorum back. `data`: too few nodes can start. `links`: links are cut, and nodes are missing, too. */
-export type Obstacle = { readonly kind: 'data' } | { readonly kind: 'links'; readonly missing: number };
-
-/** How many more voters must run before an election can succeed. Those outside Quorate count as running. */
-export function missingVoters(nodes: readonly NodeView[], { needed, untold }: Quorum): number {
-  const running = nodes.filter((view) => isVoter(view) && isRunningNode(view));
-  return Math.max(0, needed - untold - running.length);
-}
-
-/** null when it is enough either to start nodes or to heal the links. */
-export function obstacleOf({ faults }: Cluster, nodes: readonly NodeView[], quorum: Quorum): Obstacle | null {
-  const missing = missingVoters(nodes, quorum);
-  if (missing === 0) return null;
-  const voters = nodes.filter(isVoter);
-  const usable = voters
-    .filter(({ node }) => !isDataGone(node.state) && !isDataDamaged(node.state))
-    .map(({ name }) => name);
-  if (usable.length < voters.length && usable.length + quorum.untold < quorum.needed) return { kind: 'data' };
-  const groups = groupsOf(
-    faults.map(({ fault }) => fault),
-    usable,
-  );
-  return groups.length > 1 ? { kind: 'links', missing } : null;
-}
+import { isDataGone } from '@shared/local/running';
 
 const OF_SETUP: ReadonlySet<Trouble | FailureCode | undefined> = new Set<Trouble | FailureCode>([
   'flag-unknown',

@@ -2,7 +2,7 @@ import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { h, nextTick } from 'vue';
 import NodeRing from './MemberRing.vue';
-import { viewNodes, type MemberView } from '../../members/nodes';
+import type { MemberView } from '../../members/nodes';
 import { viewRemoteMembers } from '../../members/remote-members';
 import {
   killed,
@@ -12,6 +12,7 @@ import {
   sampleStatus,
   unreachable,
   up,
+  sampleViews,
 } from '../../members/sample';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -23,7 +24,7 @@ function ring(chosen = 'n1') {
   return mount(NodeRing, {
     attachTo: document.body,
     props: {
-      members: viewNodes(sampleCluster([up, up, killed]), members),
+      members: sampleViews(sampleCluster([up, up, killed]), members),
       chosen,
       label: 'Nodes of demo',
       vacancy: null,
@@ -82,7 +83,7 @@ describe('the ring', () => {
       const [leader, follower] = [sampleRow(0), sampleRow(1)];
       const status = sampleStatus(1, { raftAppliedIndex: applied });
       const members = sampleMembers([leader, { ...follower, status }, sampleRow(2, unreachable)]);
-      return wrapper.setProps({ members: viewNodes(sampleCluster([up, up, killed]), members) });
+      return wrapper.setProps({ members: sampleViews(sampleCluster([up, up, killed]), members) });
     };
     await answer('1204');
     expect(wrapper.findAll('.pulse')).toHaveLength(0);

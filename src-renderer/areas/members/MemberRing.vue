@@ -16,7 +16,7 @@ import type { MenuItem } from '../../ui/overlays/menu';
 import UiContextMenu from '../../ui/overlays/UiContextMenu.vue';
 import type { ClusterKind, LinkWords, NewElection } from '../../members/cluster-kind';
 import { stateWord, type MemberView } from '../../members/nodes';
-import type { Vacancy } from '../../members/vacancy';
+import type { Vacancy } from '@shared/contract/health';
 import { figuresHintOf, figuresOf, termOf } from './card-figures';
 import { layoutRing, nextNode, roomNeeded, type Point } from './ring';
 import { useRingDrag } from './ring-drag';

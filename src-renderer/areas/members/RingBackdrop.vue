@@ -2,8 +2,7 @@
 import { computed } from 'vue';
 import type { LinkWords, NewElection } from '../../members/cluster-kind';
 import { leaderOf, type MemberView } from '../../members/nodes';
-import { serves } from '../../members/role';
-import type { Vacancy } from '../../members/vacancy';
+import { serves, type Vacancy } from '@shared/contract/health';
 import { useApplied } from './applied';
 import { linkBetween, type Link, type Point, pointOn, type RingLayout } from './ring';
 import RingHub from './RingHub.vue';

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import type { NewElection } from '../../members/cluster-kind';
 import type { MemberView } from '../../members/nodes';
-import type { Vacancy } from '../../members/vacancy';
+import type { Vacancy } from '@shared/contract/health';
 import { formatMs, formatNumber } from '../../words/format';
 import { termOf } from './card-figures';
 

@@ -1,7 +1,6 @@
 import type { NodeState } from '@shared/contract/nodes';
 import type { MemberStatus } from '@shared/contract/members';
 import { describe, expect, it } from 'vitest';
-import { viewNodes } from '../../members/nodes';
 import {
   killed,
   sampleCluster,
@@ -11,6 +10,7 @@ import {
   sampleTrail,
   unreachable,
   up,
+  sampleViews,
 } from '../../members/sample';
 import { figuresOf, headlineOf } from './card-figures';
 
@@ -18,7 +18,7 @@ import { figuresOf, headlineOf } from './card-figures';
 function cards(state: NodeState, status: Partial<MemberStatus>, trail = sampleTrail): readonly string[] {
   const answers = state.kind === 'crashed' ? unreachable : {};
   const rows = [sampleRow(0), sampleRow(1, { status: sampleStatus(1, status), ...answers })];
-  const views = viewNodes(sampleCluster([up, state]), sampleMembers(rows), trail);
+  const views = sampleViews(sampleCluster([up, state]), sampleMembers(rows), trail);
   return views.map((view) => [headlineOf(view), figuresOf(view, views).join('')].join(' / '));
 }
 const unhealthy = {
@@ -59,7 +59,7 @@ describe('a card says of', () => {
 
   it('a node that we cut off, that in place of its index', () => {
     const faults = [{ id: 'f', at: '', fault: { kind: 'cut-off', node: 'n3' } as const }];
-    const views = viewNodes(sampleCluster([up, up, up], { faults }), sampleMembers(), sampleTrail);
+    const views = sampleViews(sampleCluster([up, up, up], { faults }), sampleMembers(), sampleTrail);
     expect(views.map((view) => figuresOf(view, views).join(''))).toEqual([
       'index 1,204',
       'index 1,204, in sync',
@@ -72,7 +72,7 @@ describe('a card says of', () => {
   });
 
   it('a member without a leader, its index alone', () => {
-    const views = viewNodes(sampleCluster(), { ...sampleMembers(), leader: null }, sampleTrail);
+    const views = sampleViews(sampleCluster(), { ...sampleMembers(), leader: null }, sampleTrail);
     expect(views.map((view) => figuresOf(view, views).join(''))[1]).toBe('index 1,204');
   });
 });

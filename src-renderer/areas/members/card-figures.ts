@@ -1,7 +1,7 @@
 import { isDataGone } from '@shared/local/running';
 import { t } from '../../i18n/text';
 import { stateWord, type MemberView } from '../../members/nodes';
-import { serves } from '../../members/role';
+import { serves } from '@shared/contract/health';
 import { formatNumber, formatShort } from '../../words/format';
 
 /** The highest term that any of them reports: the cluster's. null while none reports one. */

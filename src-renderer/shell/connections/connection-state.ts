@@ -4,11 +4,9 @@ import { type Connection, useConnection } from '../../connection/current';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
-import { conditionOf } from '../../members/remote-members';
 import { link } from '../../rpc/engine';
 import { shortened } from '../../words/format';
 import { clusterWord } from '../status/cluster-word';
-import { expectedOfRemote, summarise } from '../status/summary';
 
 /** The etcd version of the shown connection, or several during a rolling upgrade; '' while it is not known. */
 export function useShownVersion(): ComputedRef<string> {
@@ -36,14 +34,9 @@ export function useConnectionState(): (each: Connection) => string {
       const word = clusterWord(each.cluster);
       return t(`shell.connection.${word.kind}`, 'up' in word ? { up: word.up, total: word.total } : {});
     }
-    if (!isSameConnection(each.ref, connection.ref)) return '';
-    const condition = conditionOf(members.state);
-    if (condition.kind === 'open') {
-      const { up, total } = summarise(expectedOfRemote(members.state), members.state);
-      return t('shell.connection.partly', { up, total });
-    }
-    if (condition.kind !== 'dead') return '';
-    if (condition.signIn) return t('shell.connection.signIn');
-    return t(condition.answers ? 'shell.connection.unusable' : 'shell.connection.dead');
+    if (!members.state || !isSameConnection(each.ref, connection.ref)) return '';
+    const { outage, answering, up, total } = members.state.health;
+    if (outage) return t(`shell.connection.${outage === 'unreachable' ? 'dead' : outage}`);
+    return answering > 0 ? t('shell.connection.partly', { up, total }) : '';
   };
 }

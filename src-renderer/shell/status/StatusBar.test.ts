@@ -16,6 +16,7 @@ import {
   sampleStatus,
   unreachable,
   up,
+  withHealth,
 } from '../../members/sample';
 import { fakeLink } from '../../rpc/fake-engine.fixture';
 import StatusBar from './StatusBar.vue';
@@ -45,7 +46,7 @@ const remote: RemoteConnection = {
 const rowsWith = (part: Partial<MemberRow>) => [0, 1, 2].map((index) => sampleRow(index, part));
 
 function show(state: MembersState | null) {
-  members.state = state;
+  members.state = state && withHealth(state, { cluster: connection.cluster });
   return mount(StatusBar, {
     global: {
       stubs: { JobsStatus: true },
@@ -149,8 +150,9 @@ test('before a member has answered nothing is said of how many are up, or who le
       expect(bar.text()).not.toMatch(/up|leader/);
     }
   }
+  connection.remote = null;
   connection.cluster = sampleCluster([killed, killed, killed]);
-  expect(show(null).text()).toContain('0/3 up');
+  expect(show(sampleMembers(rowsWith(unreachable))).text()).toContain('0/3 up');
 });
 
 test('different clusters behind one connection have no leader, figures or alarms in common', () => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { defaultTuning } from '../../../src-shared/contract/local';
 import { etcdFolders } from '../../support/etcd/etcd';
-import { clusterOf, leader, LocalFixture, plan } from '../../support/local-clusters';
-import { until } from '../../support/until';
+import { leader, LocalFixture, plan } from '../../support/local-clusters';
+import { watchElections } from '../../support/elections';
 import { forTest } from '../../support/for-test';
 
 it.each(etcdFolders())(
@@ -21,8 +21,8 @@ it.each(etcdFolders())(
     const next = await fixture.open();
     await next.setKeepRunning(id, false);
     await leader(next, id);
-    await until('the story is known', () => clusterOf(next, id).leaderChange !== null);
+    const election = await watchElections(next, id)('n1');
     const { term } = next.observer(id).state.value.leader ?? {};
-    expect(clusterOf(next, id).leaderChange).toMatchObject({ leader: 'n1', term, lost: null });
+    expect(election).toMatchObject({ leader: 'n1', term, lost: null });
   },
 );

@@ -86,7 +86,7 @@ it('says that the quorum is lost while the keys are still asked for', async () =
   await flushPromises();
   expect(wrapper.text()).not.toContain('knows of no leader');
   const rows = [sampleRow(0), sampleRow(1, unreachable), sampleRow(2, unreachable)];
-  members.value = { rows, leader: null, clusters: null, list: null, isProxied: false };
+  members.value = sampleMembers(rows, { leader: null });
   await flushPromises();
   expect(wrapper.text()).toContain('knows of no leader');
 });

@@ -6,7 +6,6 @@ import { computed, onScopeDispose, useTemplateRef, watch } from 'vue';
 import { useReadDelay } from '../../../members/lost-quorum';
 import { useMembers } from '../../../members/members';
 import { useLastingFailure } from '../../../members/lasting-failure';
-import { conditionOf } from '../../../members/remote-members';
 import { useStoppedCluster } from '../../../members/stopped';
 import StoppedCluster from '../../../members/StoppedCluster.vue';
 import { t } from '../../../i18n/text';
@@ -71,8 +70,8 @@ const interruption = useLastingFailure(() => {
 const members = useMembers();
 /** No member answers, and the watch has not noticed that yet. */
 const isSilent = computed(() => {
-  const condition = conditionOf(members.state);
-  return status.value?.phase.kind === 'live' && condition.kind === 'dead' && !condition.signIn;
+  const outage = members.state?.health.outage;
+  return status.value?.phase.kind === 'live' && (outage === 'unreachable' || outage === 'unusable');
 });
 const searching = computed(() => {
   const now = tree.summary.value;

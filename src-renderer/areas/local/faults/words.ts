@@ -1,8 +1,8 @@
 import type { LastingFault, LinkFault } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
 import { groupsOf, worstTrouble } from '@shared/contract/links';
-import { isVoter } from '../../../members/role';
 import type { LinkWords } from '../../../members/cluster-kind';
+import { voterNodes } from '@shared/contract/nodes';
 import { quorumOf } from '@shared/etcd/quorum';
 import { isAlive } from '@shared/local/running';
 import { troubleText } from '../../../words/faults';
@@ -30,10 +30,7 @@ export interface Side {
 /** The sides into which a fault would divide a cluster with so many voters; the largest first. */
 export function sidesOf(fault: LinkFault, nodes: Cluster['nodes'], voters: number): readonly Side[] {
   const isUp = (name: string) =>
-    nodes.some(
-      (node) =>
-        node.name === name && isVoter({ node, row: null }) && ['up', 'unhealthy'].includes(node.state.kind),
-    );
+    voterNodes(nodes).some((node) => node.name === name && ['up', 'unhealthy'].includes(node.state.kind));
   const names = nodes.map(({ name }) => name);
   return groupsOf([fault], names).map((group) => {
     const up = group.filter(isUp).length;

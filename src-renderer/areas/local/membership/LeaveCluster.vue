@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
 import type { ClusterNode } from '@shared/contract/nodes';
+import { survives } from '@shared/etcd/quorum';
 import { computed, shallowRef, watch } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
-import { survives } from '../../../members/quorum';
 import { failureOf } from '../../../rpc/failure';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';

@@ -1,7 +1,6 @@
-import { quorumOf } from '@shared/etcd/quorum';
+import { quorumOf, survives } from '@shared/etcd/quorum';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
-import { survives } from '../../../members/quorum';
 
 /**
  * What so many voting nodes need and survive; `even`: why one fewer would do as well, null for an odd number.

@@ -3,8 +3,7 @@ import type { LinkFault } from '@shared/contract/links';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
-import { viewNodes } from '../../../members/nodes';
-import { sampleCluster, sampleMembers, sampleNode, up } from '../../../members/sample';
+import { sampleCluster, sampleMembers, sampleNode, up, sampleViews } from '../../../members/sample';
 import type { useClusters } from '../state/clusters';
 import NodeAccount from './NodeAccount.vue';
 
@@ -19,7 +18,7 @@ vi.mock('../state/clusters', () => ({ useClusters: () => clusters }));
 const shown: Pick<ReturnType<typeof useConnection>, 'readOnly'> = { readOnly: false };
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../../navigation/dock', () => ({ useDock: () => ({}) }));
-vi.mock('../../../members/members', () => ({ useMembers: () => ({ state: null, trail: [] }) }));
+vi.mock('../../../members/members', () => ({ useMembers: () => ({ state: null }) }));
 
 enableAutoUnmount(afterEach);
 
@@ -29,7 +28,7 @@ function account(fault: LinkFault) {
   const n3 = { ...up, kind: 'unhealthy', reason: leaderless, failure: null } as const;
   const faults = [{ id: 'f1', at: '2026-12-21T06:44:19.000Z', fault }];
   clusters.current = sampleCluster([up, up, n3], { faults });
-  const view = viewNodes(clusters.current, sampleMembers())[2];
+  const view = sampleViews(clusters.current, sampleMembers())[2];
   if (!view) throw new Error('There is no n3');
   return mount(NodeAccount, { props: { view } });
 }
@@ -49,7 +48,7 @@ it('says nothing of a cut that leaves the node with the majority', () => {
 
 it('says that a node’s disk fails while it still runs', () => {
   const cluster = sampleCluster([], { nodes: [{ ...sampleNode(0), diskFails: true }] });
-  const texts = viewNodes(cluster, sampleMembers()).map((view) =>
+  const texts = sampleViews(cluster, sampleMembers()).map((view) =>
     mount(NodeAccount, { props: { view } }).text(),
   );
   expect(texts).toEqual([expect.stringContaining('n1 exits at the next write')]);
@@ -62,7 +61,7 @@ it('offers to cut a node off beside what can be done to its process', () => {
 
 it('does not say of a node that joins anew that its data is kept', () => {
   const cluster = sampleCluster([up, up, { kind: 'stopped' }]);
-  const [view] = viewNodes(cluster, sampleMembers()).slice(2);
+  const [view] = sampleViews(cluster, sampleMembers()).slice(2);
   if (!view) throw new Error('There is no n3');
   const textOf = (joins: 'voter' | null, busy = joins !== null) => {
     const node = { ...view.node, busy, joins };

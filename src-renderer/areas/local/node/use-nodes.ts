@@ -1,17 +1,9 @@
 import { computed, type ComputedRef } from 'vue';
+import type { Health, Leader } from '@shared/contract/health';
 import type { Cluster } from '@shared/contract/local';
 import { useClusters } from '../state/clusters';
 import { useMembers } from '../../../members/members';
-import {
-  leaderNamed,
-  leaderOf,
-  needsLook,
-  quorumOfNodes,
-  viewNodes,
-  type NodeView,
-} from '../../../members/nodes';
-import type { Quorum } from '../../../members/quorum';
-import type { Leader } from '../../../members/role';
+import { leaderOf, needsLook, viewNodes, type NodeView } from '../../../members/nodes';
 
 export interface ShownNodes {
   readonly cluster: ComputedRef<Cluster | null>;
@@ -19,8 +11,9 @@ export interface ShownNodes {
   /** The node that leads. */
   readonly leader: ComputedRef<NodeView | null>;
   /** Who leads, also where that is none of the nodes. */
-  readonly named: ComputedRef<Leader>;
-  readonly quorum: ComputedRef<Quorum>;
+  readonly named: ComputedRef<Leader | null>;
+  /** null until the engine has told it. */
+  readonly health: ComputedRef<Health | null>;
   /** Where the voters are only assumed, it takes a leader to prove a quorum. */
   readonly hasQuorum: ComputedRef<boolean>;
   /** The node whose details are open: the chosen one, else the leader, else one in trouble, else the first. */
@@ -32,7 +25,7 @@ export function useNodes(): ShownNodes {
   const clusters = useClusters();
   const members = useMembers();
   const cluster = computed(() => clusters.current);
-  const nodes = computed(() => (cluster.value ? viewNodes(cluster.value, members.state, members.trail) : []));
+  const nodes = computed(() => (cluster.value ? viewNodes(cluster.value, members.state) : []));
   const leader = computed(() => leaderOf(nodes.value));
   const chosen = computed(
     () =>
@@ -42,10 +35,10 @@ export function useNodes(): ShownNodes {
       nodes.value[0] ??
       null,
   );
-  const named = computed(() => leaderNamed(nodes.value, members.state));
-  const quorum = computed(() => quorumOfNodes(nodes.value, members.state, cluster.value));
+  const health = computed(() => (cluster.value && members.state?.health) ?? null);
+  const named = computed(() => health.value?.leader ?? null);
   const hasQuorum = computed(
-    () => quorum.value.kind === 'held' && (!quorum.value.isAssumed || named.value !== null),
+    () => health.value?.quorum.kind === 'held' && (!health.value.quorum.isAssumed || named.value !== null),
   );
-  return { cluster, nodes, leader, named, quorum, hasQuorum, chosen };
+  return { cluster, nodes, leader, named, health, hasQuorum, chosen };
 }

@@ -6,7 +6,6 @@ import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import type { NodeView } from '../../../members/nodes';
-import { isLearner } from '../../../members/role';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
@@ -75,7 +74,8 @@ const hasAuth = computed(
 const unsavedBy = (view: NodeView) =>
   Math.max(0, Number(BigInt(view.row?.status?.raftIndex ?? 0) - indexOf(view)));
 /** A node that joins as a voter is a learner only until it has caught up. */
-const staysLearner = (view: NodeView) => (view.node.joins ? view.node.joins === 'learner' : isLearner(view));
+const staysLearner = ({ node, row }: NodeView) =>
+  node.joins ? node.joins === 'learner' : (row?.status ?? node).isLearner;
 /** The node with the most entries. Undefined when any choice would be a guess. */
 const best = computed(() => {
   if (doubt.value) return undefined;

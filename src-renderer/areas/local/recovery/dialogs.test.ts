@@ -3,7 +3,6 @@ import type { MembersState } from '@shared/contract/members';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { viewNodes } from '../../../members/nodes';
 import {
   asksForUser,
   killed,
@@ -13,6 +12,7 @@ import {
   sampleStatus,
   sampleTrail,
   up,
+  sampleViews,
 } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
@@ -46,7 +46,7 @@ beforeEach(() => void onDisk('1204', '1204', '1204'));
 /** The dialog of a recovery, once it has read the disks. */
 async function recoverDialog(cluster: Cluster, members: MembersState | null = sampleMembers()) {
   setActivePinia(createPinia());
-  const props = { open: true, cluster, nodes: viewNodes(cluster, members, sampleTrail) };
+  const props = { open: true, cluster, nodes: sampleViews(cluster, members, sampleTrail) };
   const dialog = mount(RecoverCluster, { props, global: { stubs: { UiDialog } } });
   await flushPromises();
   return dialog;

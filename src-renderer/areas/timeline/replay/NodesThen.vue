@@ -2,7 +2,7 @@
 import type { Phase } from '@shared/contract/timeline';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
-import type { NodeRole } from '../../../members/role';
+import type { NodeRole } from '@shared/contract/health';
 import { lookOf } from '../../../members/role-look';
 import { engine } from '../../../rpc/engine';
 import { useLatest } from '../chart/latest';

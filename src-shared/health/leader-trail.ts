@@ -1,4 +1,4 @@
-import type { MemberRow, MembersState } from '@shared/contract/members';
+import type { MemberRow, MembersState } from '../contract/members';
 
 /** The Raft index that the leader had at some of its latest answers, oldest first. Times are in milliseconds. */
 export type LeaderTrail = readonly { readonly at: number; readonly index: bigint }[];
@@ -15,10 +15,10 @@ export function leadingRow(rows: readonly MemberRow[], leader: MembersState['lea
 }
 
 /** The trail after another state of the members. */
-export function nextTrail(trail: LeaderTrail, members: MembersState | null): LeaderTrail {
-  const leading = members && leadingRow(members.rows, members.leader);
+export function nextTrail(trail: LeaderTrail, members: MembersState): LeaderTrail {
+  const leading = leadingRow(members.rows, members.leader);
   const latest = leading && answerOf(leading);
-  if (!latest) return members ? trail : [];
+  if (!latest) return trail;
   const last = trail.at(-1);
   // A lower index is that of other data, and an earlier time that of a clock that was set back.
   if (!last || latest.index < last.index || latest.at < last.at) return [latest];
@@ -41,15 +41,15 @@ export function lag(
   leading: MemberRow | null,
   answers: boolean,
   trail: LeaderTrail,
-): bigint | null {
+): string | null {
   const [index, leads] = [row?.status?.raftIndex ?? null, leading?.status?.raftIndex ?? null];
   if (!row || index === null || leads === null || row === leading) return null;
   if (row.hidStatus || row.status?.clusterId !== leading?.status?.clusterId) return null;
   const behind = BigInt(leads) - BigInt(index);
-  if (behind <= 0n) return 0n;
+  if (behind <= 0n) return '0';
   const isUp = answers && keepsUp(row, trail);
   if (isUp === null) return null;
-  return isUp ? 0n : behind;
+  return isUp ? '0' : String(behind);
 }
 
 function answerOf({ status, at }: MemberRow): LeaderTrail[number] | null {

@@ -1,7 +1,7 @@
-import type { MembersState } from '@shared/contract/members';
+import type { MembersState } from '../contract/members';
 import { describe, expect, it } from 'vitest';
 import { lag, leadingRow, type LeaderTrail, nextTrail } from './leader-trail';
-import { sampleMembers, sampleRow, sampleStatus } from '../sample';
+import { sampleMembers, sampleRow, sampleStatus } from './sample.fixture';
 
 const START = Date.parse('2026-11-23T15:00:00.000Z');
 const row = (index: number, seconds: number, raftIndex: number) =>
@@ -11,7 +11,7 @@ const row = (index: number, seconds: number, raftIndex: number) =>
   });
 
 /** How far n2 is behind after each state. */
-function lags(states: readonly MembersState[]): readonly (bigint | null)[] {
+function lags(states: readonly MembersState[]): readonly (string | null)[] {
   let trail: LeaderTrail = [];
   return states.map((state) => {
     trail = nextTrail(trail, state);
@@ -28,20 +28,20 @@ describe('a member that answers', () => {
       sampleMembers([leader(second + 1), member(second)]),
       sampleMembers([leader(second + 1), member(second + 1)]),
     ]).flat();
-    expect(new Set(lags(states).slice(3))).toEqual(new Set([0n]));
+    expect(new Set(lags(states).slice(3))).toEqual(new Set(['0']));
   });
 
   it('is behind by a few entries when it does not get them', () => {
     const states = [0, 1, 2, 3].map((second) =>
       sampleMembers([row(0, second, second === 0 ? 16 : 21), row(1, second, 16)]),
     );
-    expect(lags(states)).toEqual([0n, 0n, 5n, 5n]);
+    expect(lags(states)).toEqual(['0', '0', '5', '5']);
   });
 
   it('is not measured by what the leader had before its data were restored', () => {
     const states = [100, 5, 7].map((index, second) =>
       sampleMembers([row(0, second, index), row(1, second, 5)]),
     );
-    expect(lags(states).at(-1)).toBe(0n);
+    expect(lags(states).at(-1)).toBe('0');
   });
 });
