@@ -4,7 +4,7 @@ import { WORKLOAD_PREFIX, workloadLimits } from '@shared/contract/workload';
 import { computed, ref, useId, watch } from 'vue';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
-import { isSlowLink } from '../../members/figures';
+import { isSlowLink } from '../../members/slow-link';
 import { useMembers } from '../../members/members';
 import WriteCancel from '../../members/WriteCancel.vue';
 import { useAttempt } from '../../actions/attempt';

@@ -7,7 +7,7 @@ import { computed } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
-import { isSlowLink } from '../../members/figures';
+import { isSlowLink } from '../../members/slow-link';
 import { formatBytes, formatMs, formatNumber, formatQuota, formatUsed } from '../../words/format';
 import { useMembers } from '../../members/members';
 import { viewNodes } from '../../members/nodes';
