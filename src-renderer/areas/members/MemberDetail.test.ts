@@ -14,6 +14,7 @@ function detail(...facts: readonly MemberFact[]) {
     role: 'follower',
     term: '7',
     behind: null,
+    isVoter: true,
     isCutOff: false,
   } as const;
   return mount(MemberDetail, {
