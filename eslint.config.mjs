@@ -11,6 +11,8 @@ const parser = typedParser({
   components: join(root, 'src-renderer'),
 });
 
+const TESTS = ['**/*.{test,fixture}.ts', 'test/**/*.ts'];
+
 /** Node's globals that the scripts use: named here, so that a misspelt one is an error. */
 const nodeGlobals = Object.fromEntries(
   [
@@ -84,6 +86,12 @@ export default tseslint.config(
         tsconfigRootDir: root,
       },
     },
+  },
+  {
+    // Rules that need types take most of ESLint's time, and tests are not type-checked.
+    files: TESTS,
+    extends: [tseslint.configs.disableTypeChecked],
+    languageOptions: { parser: tseslint.parser },
   },
   {
     files: ['src-renderer/**/*.ts', 'src-renderer/**/*.vue'],

@@ -1,11 +1,10 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { isFullMatrix } from './test/support/matrix';
+import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
+import type { ProjectConfig } from 'vitest/node';
+import { isLongRun } from './test/support/matrix';
 import { vueWithVisibleText } from './visible-templates';
 
-const isDesktop = process.env['QUORATE_E2E_HOST'] === 'desktop';
 const alias = { '@shared': resolve('src-shared') };
 
 /**
@@ -26,7 +25,7 @@ const PAGE_ALONE = [
   'test/e2e/grpc-proxy.test.ts',
 ];
 
-/** Window tests of what Electron does in its own way. The others run in Electron only in the full matrix. */
+/** Window tests of what Electron does in its own way. The others run in Electron only in the long run. */
 const HOST_MATTERS = [
   // Starting, closing, and the transport.
   ...['desktop/*', 'life', 'cluster', 'newer-data', 'unsaved'],
@@ -41,43 +40,46 @@ const HOST_MATTERS = [
 /** These only end a test that hangs, so they leave room for a busy machine. The benches hold speed. Milliseconds. */
 const DEADLINES = { testTimeout: 120_000, hookTimeout: 120_000, expect: { poll: { timeout: 30_000 } } };
 
-/** These take minutes. Vitest starts with the largest files, so one of these could end long after all others. */
-const SLOW =
-  /\/(five-nodes|three-nodes|decoders|killed|many-kills|accessible|names|life|new-area)\.test\.ts$/;
+/** Tests of what etcd's versions do differently. CI repeats them on each version; the long run repeats all. */
+const VERSION_MATTERS = ['local-etcd-versions', 'local-etcd'].map((name) => `test/integration/${name}.test.ts`);
 
 /** The long drills have a step of their own. Beside five other files on two cores, their nodes miss heartbeats and keep no leader. */
 const DRILLS = ['drills/three-nodes', 'drills/five-nodes', 'raft/many-kills'].map(
-  (name) => `test/integration/${name}.test.ts`,
+  (name) => `test/integration/${name}.long.test.ts`,
 );
 
-class SlowFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    const isSlow = ({ moduleId }: TestSpecification) => SLOW.test(moduleId);
-    return [...sorted.filter(isSlow), ...sorted.filter((file) => !isSlow(file))];
-  }
+const LONG_FILES = isLongRun ? [] : ['**/*.long.test.ts'];
+
+function project(name: string, { exclude = [], ...test }: ProjectConfig): UserWorkspaceConfig {
+  return {
+    resolve: { alias },
+    test: {
+      name,
+      exclude: [...LONG_FILES, ...exclude],
+      tags: [{ name: 'long', description: 'Runs only in npm run test:long', skip: !isLongRun }],
+      ...DEADLINES,
+      ...test,
+    },
+  };
+}
+
+/** A project whose tests start processes. */
+function withProcesses(name: string, { setupFiles = [], ...test }: ProjectConfig): UserWorkspaceConfig {
+  return project(name, { ...test, setupFiles: ['test/support/end-processes.ts', setupFiles].flat() });
 }
 
 /** Projects by what they need: nothing, a DOM, a real etcd, both transports, a real window. */
 export default defineConfig({
   test: {
-    // Vitest leaves one core to itself, which on a machine of two means one file at a time; ours mostly wait.
+    // Vitest leaves one core to itself, which on a machine of two means one file at a time.
     maxWorkers: Math.max(2, Math.ceil(availableParallelism() / 2)),
-    sequence: { sequencer: SlowFirst },
     projects: [
+      project('unit', {
+        include: ['src-{main,shared}/**/*.test.ts', 'scripts/**/*.test.ts', 'test/bench/**/*.test.ts'],
+      }),
       {
-        resolve: { alias },
-        test: {
-          name: 'unit',
-          include: ['src-{main,shared}/**/*.test.ts', 'scripts/**/*.test.ts', 'test/bench/**/*.test.ts'],
-          ...DEADLINES,
-        },
-      },
-      {
-        resolve: { alias },
         plugins: [vueWithVisibleText()],
-        test: {
-          name: 'renderer',
+        ...project('renderer', {
           include: ['src-renderer/**/*.test.ts'],
           environment: 'happy-dom',
           // Node's own localStorage would hide the page's.
@@ -86,41 +88,26 @@ export default defineConfig({
           ),
           isolate: false,
           setupFiles: ['src-renderer/fresh-page.fixture.ts'],
-          ...DEADLINES,
-        },
+        }),
       },
-      {
-        resolve: { alias },
-        test: {
-          name: 'integration',
-          include: ['test/integration/**/*.test.ts'],
-          exclude: DRILLS,
-          ...DEADLINES,
-        },
-      },
-      { resolve: { alias }, test: { name: 'drills', include: DRILLS, ...DEADLINES } },
-      {
-        resolve: { alias },
-        test: {
-          name: 'contract',
-          include: ['test/contract/**/*.test.ts'],
-          ...DEADLINES,
-        },
-      },
-      {
-        resolve: { alias },
-        test: {
-          name: 'e2e',
-          include: isDesktop && !isFullMatrix ? HOST_MATTERS : ['test/e2e/**/*.test.ts'],
-          setupFiles: [
-            'test/support/app/report-screens.ts',
-            ...(isDesktop ? ['test/support/app/own-display.ts'] : []),
-          ],
-          exclude: isDesktop ? PAGE_ALONE : ['test/e2e/desktop/**'],
-          ...DEADLINES,
-          testTimeout: 240_000,
-        },
-      },
+      withProcesses('integration', { include: ['test/integration/**/*.test.ts'], exclude: DRILLS }),
+      withProcesses('contract', { include: ['test/contract/**/*.test.ts'] }),
+      withProcesses('versions', { include: VERSION_MATTERS }),
+      withProcesses('drills', { include: DRILLS }),
+      withProcesses('e2e-serve', {
+        include: ['test/e2e/**/*.test.ts'],
+        exclude: ['test/e2e/desktop/**'],
+        env: { QUORATE_E2E_HOST: 'serve' },
+        setupFiles: ['test/support/app/report-screens.ts'],
+        testTimeout: 240_000,
+      }),
+      withProcesses('e2e-desktop', {
+        include: isLongRun ? ['test/e2e/**/*.test.ts'] : HOST_MATTERS,
+        exclude: PAGE_ALONE,
+        env: { QUORATE_E2E_HOST: 'desktop' },
+        setupFiles: ['test/support/app/report-screens.ts', 'test/support/app/own-display.ts'],
+        testTimeout: 240_000,
+      }),
     ],
   },
 });

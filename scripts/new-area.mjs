@@ -95,7 +95,7 @@ const { state, error } = useLive((signal) => engine.${name}.watch({}, { signal }
 });
 
 /**
- * Makes the area in the house at `root`; returns what it made and what it changed.
+ * Makes the area in the project at `root`; returns what it made and what it changed.
  * @param {string} root @param {string} name
  */
 export function makeArea(root, name) {

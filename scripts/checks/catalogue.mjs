@@ -1,21 +1,28 @@
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { build } from '../steps/build.mjs';
 import { installedElectron } from '../steps/electron.mjs';
 import { alone } from '../steps/lock.mjs';
 import { run } from '../steps/process.mjs';
-import { houseProblems } from './house.mjs';
+import { folderCycles } from './folder-cycles.mjs';
 import { provide } from './needs.mjs';
 import { vitest } from './vitest.mjs';
 
 /**
- * A step of `npm test`. `run` returns the counts of its tests, or a sentence when it was left out; it throws, or
- * returns failures, when it failed. A step with `tests` is watched for what it leaves behind. Tests wait for the steps that they need (`needed`).
+ * What a run was asked for: the long run or the quick one, and which test files (all of them when `files` is empty).
+ * @typedef {{ isLong: boolean, files: readonly string[] }} Scope
+ */
+
+/**
+ * A step of a run. `run` returns the counts of its tests, or a sentence when it was left out; it throws, or returns
+ * failures, when it failed. A step with `tests` is checked for what it leaves behind, and waits for the `needed` steps.
+ * `runs` lists the runs that include the step without being told its name.
  * @typedef {{
  *   name: string,
  *   tests: boolean,
  *   needed?: boolean,
- *   run: (root: string, env: NodeJS.ProcessEnv, background?: boolean) => Promise<import('./vitest.mjs').Counts | string>,
+ *   runs: readonly ('quick' | 'long')[],
+ *   run: (root: string, env: NodeJS.ProcessEnv, scope: Scope, background?: boolean) => Promise<import('./vitest.mjs').Counts | string>,
  * }} Step
  */
 
@@ -28,34 +35,34 @@ export class CheckFailed extends Error {}
  */
 const WAITING = Math.min(8, 3 * availableParallelism());
 
+/** A window test keeps a browser, an engine and its nodes busy. */
+const WINDOWS = Math.min(8, availableParallelism() + 1);
+
 /**
- * All of CI's checks. Those without tests run two at a time, so the longest of them come first.
+ * All checks. Those without tests run two at a time, so the longest of them come first.
  * @type {readonly Step[]}
  */
 export const steps = [
-  check('lint', ['eslint/bin/eslint.js', '.', '--max-warnings', '0']),
+  check('lint', ['eslint/bin/eslint.js', '.', '--max-warnings', '0', ...cached('eslint')]),
   check(
     'types',
     // TypeScript 7 is five times as fast. ESLint and vue-tsc still need the API of TypeScript 6.
-    ...['shared', 'main', 'test'].map((name) => [
-      '@typescript/native/bin/tsc',
-      '-p',
-      `tsconfig.${name}.json`,
-    ]),
+    ...['shared', 'main'].map((name) => ['@typescript/native/bin/tsc', '-p', `tsconfig.${name}.json`]),
     ['vue-tsc/bin/vue-tsc.js', '-p', 'tsconfig.renderer.json'],
   ),
-  check('format', ['prettier/bin/prettier.cjs', '--check', '--log-level', 'warn', '.']),
-  check('arrows', [
+  check('format', ['prettier/bin/prettier.cjs', '--check', '--log-level', 'warn', ...cached('prettier'), '.']),
+  check('imports', [
     'dependency-cruiser/bin/dependency-cruise.mjs',
     ...['--config', '.dependency-cruiser.cjs'],
     ...['src-shared', 'src-main', 'src-renderer'],
   ]),
   {
-    name: 'house',
+    name: 'folders',
     tests: false,
+    runs: ['quick'],
     run: async (root) => {
-      const problems = houseProblems(root);
-      if (problems.length > 0) throw new CheckFailed(problems.join('\n\n'));
+      const cycles = folderCycles(root);
+      if (cycles.length > 0) throw new CheckFailed(cycles.join('\n\n'));
       return { passed: 0, failures: [] };
     },
   },
@@ -64,38 +71,38 @@ export const steps = [
     name: 'build',
     tests: false,
     needed: true,
+    runs: ['quick', 'long'],
     run: async (root) => {
       await alone(root, () => build(root));
       return { passed: 0, failures: [] };
     },
   },
-  tests('unit', ['unit', 'renderer']),
-  tests('integration', ['integration'], ['etcd', 'curl', 'browser'], WAITING),
-  tests('drills', ['drills'], ['etcd']),
-  tests('contract', ['contract'], ['etcd'], WAITING),
-  {
-    name: 'e2e-serve',
-    tests: true,
-    run: async (root, env) => {
-      await provide(['etcd', 'browser']);
-      return vitest(root, ['e2e'], { ...env, QUORATE_E2E_HOST: 'serve' });
-    },
-  },
-  {
-    name: 'e2e-desktop',
-    tests: true,
-    run: async (root, env) => {
-      const runtime = installedElectron(root);
-      if ('problem' in runtime)
-        return `left out: ${runtime.problem} (npm start downloads it, or set ELECTRON_OVERRIDE_DIST_PATH)`;
-      await provide(['etcd', 'display']);
-      return vitest(root, ['e2e'], { ...env, QUORATE_E2E_HOST: 'desktop' });
-    },
-  },
+  tests('unit', { projects: ['unit', 'renderer'] }),
+  tests('integration', {
+    projects: ['integration', 'contract'],
+    needs: ['etcd', 'curl', 'browser'],
+    workers: WAITING,
+  }),
+  tests('e2e-serve', { projects: ['e2e-serve'], needs: ['etcd', 'browser'], workers: WINDOWS }),
+  inElectron(
+    tests('e2e-desktop', {
+      projects: ['e2e-desktop'],
+      needs: ['etcd', 'display'],
+      workers: WINDOWS,
+      runs: ['long'],
+    }),
+  ),
+  tests('versions', { projects: ['versions'], needs: ['etcd'], workers: WAITING, runs: [], onEachEtcd: true }),
+  tests('drills', { projects: ['drills'], needs: ['etcd'], runs: ['long'] }),
 ];
 
+/** The options with which ESLint and Prettier skip the files that have passed and not changed since. */
+function cached(/** @type {string} */ tool) {
+  return ['--cache', '--cache-strategy', 'content', '--cache-location', `.cache/${tool}`];
+}
+
 /**
- * Checkers that say all by their exit code and output, which is shown only when they fail.
+ * A checker that reports by its exit code. Its output is shown only when it fails.
  * @param {string} name @param {string[][]} commands each a script in node_modules with its arguments
  * @returns {Step}
  */
@@ -103,7 +110,8 @@ function check(name, ...commands) {
   return {
     name,
     tests: false,
-    run: async (root, env, background) => {
+    runs: ['quick'],
+    run: async (root, env, _scope, background) => {
       for (const [script = '', ...args] of commands) {
         const file = join(root, 'node_modules', ...script.split('/'));
         const { code, output } = await run(process.execPath, [file, ...args], { cwd: root, env, background });
@@ -115,17 +123,41 @@ function check(name, ...commands) {
 }
 
 /**
- * @param {string} name @param {string[]} projects of vitest.config.ts
- * @param {import('./needs.mjs').Need[]} [needs] @param {number} [workers] files at a time
+ * Runs projects of vitest.config.ts, `workers` files at a time. The quick run uses only the last etcd of
+ * QUORATE_TEST_ETCD, unless the step is `onEachEtcd`.
+ * @param {string} name
+ * @param {{ projects: string[], needs?: import('./needs.mjs').Need[], workers?: number, runs?: Step['runs'], onEachEtcd?: boolean }} options
  * @returns {Step}
  */
-function tests(name, projects, needs = [], workers) {
+function tests(name, { projects, needs = [], workers, runs = ['quick', 'long'], onEachEtcd = false }) {
   return {
     name,
     tests: true,
-    run: async (root, env) => {
+    runs,
+    run: async (root, env, { isLong, files }) => {
       await provide(needs);
-      return vitest(root, projects, env, workers);
+      const etcds = env.QUORATE_TEST_ETCD?.split(delimiter) ?? [];
+      const own = {
+        QUORATE_TEST_ETCD: (isLong || onEachEtcd ? etcds : etcds.slice(-1)).join(delimiter),
+        QUORATE_TEST_LONG: isLong ? '1' : '',
+      };
+      return vitest(root, { projects, files, workers }, { ...env, ...own });
+    },
+  };
+}
+
+/**
+ * Leaves a step out, and says so, when Electron's runtime is missing.
+ * @param {Step} step @returns {Step}
+ */
+function inElectron(step) {
+  return {
+    ...step,
+    run: async (root, env, scope) => {
+      const runtime = installedElectron(root);
+      return 'problem' in runtime
+        ? `left out: ${runtime.problem} (npm start downloads it, or set ELECTRON_OVERRIDE_DIST_PATH)`
+        : step.run(root, env, scope);
     },
   };
 }

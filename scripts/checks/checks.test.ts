@@ -3,24 +3,34 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { fingerprint } from '../steps/build.mjs';
 import { alone } from '../steps/lock.mjs';
 import { run as runCommand } from '../steps/process.mjs';
 import { Leftovers } from './leftovers.mjs';
 import { countsOf } from './reporter.mjs';
-import { chosen, outcomeOf, outcomesOf, summary, type Outcome } from './run.mjs';
+import { chosen, outcomeOf, outcomesOf, planOf, summary, type Outcome } from './run.mjs';
 import { swept } from './swept.mjs';
 import { withCode } from './vitest.mjs';
 
 describe('the steps of npm test', () => {
-  const namesOf = (names: string[]) => chosen(names).map(({ name }) => name);
-  it('are all of them unless some are named', () => expect(namesOf([]).length).toBeGreaterThan(10));
+  const namesOf = (args: string[]) => planOf(args).steps.map(({ name }) => name);
+  it('are the checkers and the quick tests unless some are named', () => {
+    expect(namesOf([])).toEqual(expect.arrayContaining(['lint', 'types', 'unit', 'integration', 'e2e-serve']));
+    expect(namesOf([])).not.toContain('drills');
+  });
+  it('are the tests of both hosts and the drills in the long run', () => {
+    expect(namesOf(['--long'])).toEqual(['build', 'unit', 'integration', 'e2e-serve', 'e2e-desktop', 'drills']);
+  });
+  it('leave out the checkers when test files are named', () => {
+    expect(planOf(['test/e2e/tree']).scope).toEqual({ isLong: false, files: ['test/e2e/tree'] });
+    expect(namesOf(['test/e2e/tree'])).toEqual(['build', 'unit', 'integration', 'e2e-serve']);
+  });
   it('run in their own order, whatever the order they are named in', () => {
-    expect(namesOf(['unit', 'lint'])).toEqual(['lint', 'unit']);
+    expect(namesOf(['unit', 'lint'])).toEqual(['lint', 'build', 'unit']);
   });
   it('can be named by what they have in common', () => {
-    expect(namesOf(['e2e'])).toEqual(['e2e-serve', 'e2e-desktop']);
+    expect(namesOf(['e2e'])).toEqual(['build', 'e2e-serve', 'e2e-desktop']);
   });
   it('are listed when one is named that is not there', () => {
     expect(() => chosen(['units'])).toThrow('there is no step "units"');
@@ -44,7 +54,7 @@ describe('a run of steps', () => {
   const turn = () => new Promise((resolve) => setImmediate(resolve));
 
   it('builds first, then runs one step of tests with two checkers in the background', async () => {
-    const names = ['lint', 'types', 'format', 'build', 'unit', 'contract'];
+    const names = ['lint', 'types', 'format', 'build', 'unit', 'integration'];
     const { under, done } = begin(names);
     const after = async (name: string) => {
       under.get(name)?.();
@@ -54,8 +64,8 @@ describe('a run of steps', () => {
     expect([...under.keys()]).toEqual(['build']);
     expect(await after('build')).toEqual(['(lint)', '(types)', 'unit']);
     expect(await after('(types)')).toEqual(['(lint)', 'unit', '(format)']);
-    expect(await after('unit')).toEqual(['(lint)', '(format)', 'contract']);
-    for (const name of ['contract', '(format)', '(lint)']) await after(name);
+    expect(await after('unit')).toEqual(['(lint)', '(format)', 'integration']);
+    for (const name of ['integration', '(format)', '(lint)']) await after(name);
     expect((await done).map(({ name }) => name)).toEqual(names);
   });
 
@@ -70,7 +80,7 @@ describe('a run of steps', () => {
       ended = once(spawn('sleep', ['20'], { env }), 'exit');
       return Promise.resolve({ passed: 0, failures: [] });
     };
-    await outcomeOf({ name: 'interrupted', tests: true, run }, '.', false, () => true);
+    await outcomeOf({ name: 'interrupted', tests: true, runs: [], run }, '.', { isLong: false, files: [] }, false, () => true);
     expect(await ended).toEqual([null, 'SIGTERM']);
   });
 
@@ -108,6 +118,7 @@ describe('the counts', () => {
   const error = (message: string) => ({ message, stack: `Error: ${message}\n    at sum.ts:1:1` });
   const test = (fullName: string, state: string, ...messages: string[]) => ({
     fullName,
+    tags: [],
     result: () => ({ state, errors: messages.map(error) }),
   });
   const suite = (fullName: string, ...messages: string[]) => ({
@@ -151,6 +162,28 @@ describe('the counts', () => {
     ],
   ])('%s', (_, given, failures) => {
     expect(countsOf([given], [])).toEqual({ passed: 1, failures });
+  });
+
+  it.each([
+    ['quick', '', []],
+    ['long', '1', ['sum.test.ts: a huge sum (skipped)']],
+  ])('excuse a skipped long test only in the quick run: %s', (_, variable, failures) => {
+    vi.stubEnv('QUORATE_TEST_LONG', variable);
+    const tests = [{ ...test('a huge sum', 'skipped'), tags: ['long'] }];
+    expect(countsOf([file({ tests })], []).failures).toEqual(failures);
+    vi.unstubAllEnvs();
+  });
+
+  it('list the slowest files of all steps first', () => {
+    const step = (name, times) => ({ name, result: 'ok', passed: 1, failures: [], ms: 0, times });
+    const outcomes = [
+      step('unit', [{ file: 'a.test.ts', ms: 500 }]),
+      step('e2e-serve', [{ file: 'b.test.ts', ms: 2500 }]),
+    ];
+    expect(summary(outcomes).split('\n').slice(2, 4)).toEqual([
+      'e2e-serve        2.5 s  b.test.ts',
+      'unit             0.5 s  a.test.ts',
+    ]);
   });
 
   it('name an error that came between tests', () => {

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 
 /** How long a process that was told to end may take. */
 const GRACE_MS = 5000;
@@ -37,7 +38,7 @@ export class Leftovers {
   }
 
   /**
-   * What is left, a line each; ends and deletes nothing, so that it can be inspected.
+   * What is left, a line each. Ends nothing, and deletes the folder only when it is empty.
    * @returns {Promise<string[]>}
    */
   async find() {
@@ -49,8 +50,7 @@ export class Leftovers {
   }
 
   /**
-   * Ends what is left, with SIGTERM and after the grace with SIGKILL, and deletes the temporary folder. For a run
-   * whose leftovers nobody inspects.
+   * Ends what is left, with SIGTERM and after the grace with SIGKILL, and deletes the temporary folder.
    * @returns {Promise<number>} how many processes were left
    */
   async clear() {
@@ -68,8 +68,7 @@ export class Leftovers {
   /** Waits for a condition, but no longer than the grace. */
   async #within(/** @type {() => boolean} */ done) {
     const deadline = performance.now() + this.#graceMs;
-    while (!done() && performance.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    while (!done() && performance.now() < deadline) await delay(POLL_MS);
   }
 
   /** @returns {string[]} */
@@ -87,6 +86,19 @@ export class Leftovers {
     return pids().filter(
       (pid) => read(pid, 'environ').includes(marked) || read(pid, 'cmdline').includes(this.folder),
     );
+  }
+}
+
+/**
+ * Kills the other processes that have `variable` (NAME=value) in their environment, until none is left.
+ * @returns {Promise<void>}
+ */
+export async function killMarked(/** @type {string} */ variable) {
+  if (!existsSync('/proc/self/environ')) return;
+  const marked = () => pids().filter((pid) => pid !== process.pid && read(pid, 'environ').includes(variable));
+  for (let left = marked(); left.length > 0; left = marked()) {
+    for (const pid of left) kill(pid, 'SIGKILL');
+    await delay(POLL_MS);
   }
 }
 

@@ -3,16 +3,20 @@ import { writeFileSync } from 'node:fs';
 /** The variable that names the file for the counts. */
 export const COUNTS_FILE = 'QUORATE_TEST_COUNTS';
 
-/** @typedef {{ passed: number, failures: string[] }} Counts failures: what failed, each with why */
+/**
+ * `failures` says what failed and why. `times` has the milliseconds of each file, loading included.
+ * @typedef {{ passed: number, failures: string[], times?: { file: string, ms: number }[] }} Counts
+ */
 
 /**
- * Of Vitest's errors and tests, what is read.
+ * The parts of Vitest's errors and tests that are read here.
  * @typedef {{ message: string, stack?: string | undefined, VITEST_TEST_NAME?: string }} TestError
- * @typedef {{ fullName: string, result: () => { state: string, errors?: readonly TestError[] | undefined } }} Test
+ * @typedef {{ fullName: string, tags: readonly string[], result: () => { state: string, errors?: readonly TestError[] | undefined } }} Test
  * @typedef {{ fullName: string, errors: () => readonly TestError[] }} Suite
  * @typedef {{
  *   relativeModuleId: string,
  *   errors: () => readonly TestError[],
+ *   diagnostic: () => { setupDuration: number, collectDuration: number, duration: number },
  *   children: { allTests: () => Iterable<Test>, allSuites: () => Iterable<Suite> },
  * }} TestModule
  */
@@ -20,12 +24,12 @@ export const COUNTS_FILE = 'QUORATE_TEST_COUNTS';
 /** Reports the outcome of a run to `npm test`: Vitest's own JSON omits the errors between tests. */
 export default class CountsReporter {
   onTestRunEnd(/** @type {readonly TestModule[]} */ modules, /** @type {readonly TestError[]} */ between) {
-    writeFileSync(process.env[COUNTS_FILE] ?? '', JSON.stringify(countsOf(modules, between)));
+    writeFileSync(process.env[COUNTS_FILE] ?? '', JSON.stringify({ ...countsOf(modules, between), times: modules.map(timeOf) }));
   }
 }
 
 /**
- * A skipped test counts as failed, because it proves nothing. So does each error outside of a test: in a file that
+ * A skipped test counts as failed, because it proves nothing, unless it is left to the long run. So does each error outside of a test: in a file that
  * could not be loaded, in a suite's setup and teardown, or in no test in particular (`between`).
  * @param {readonly TestModule[]} modules @param {readonly TestError[]} between
  * @returns {Counts}
@@ -41,10 +45,16 @@ export function countsOf(modules, between) {
     for (const test of children.allTests()) {
       const { state, errors: why } = test.result();
       if (state === 'passed') passed++;
+      else if (state === 'skipped' && test.tags.includes('long') && !process.env.QUORATE_TEST_LONG) continue;
       else failures.push(told(`${file}: ${test.fullName} (${state})`, why ?? []));
     }
   }
   return { passed, failures };
+}
+
+function timeOf(/** @type {TestModule} */ module) {
+  const { setupDuration, collectDuration, duration } = module.diagnostic();
+  return { file: module.relativeModuleId, ms: Math.round(setupDuration + collectDuration + duration) };
 }
 
 /** Leaves out the stack frames of libraries, which would push a test's later errors out of the summary. */

@@ -2,13 +2,37 @@ import { say, seconds, StepFailed } from '../steps/say.mjs';
 import { CheckFailed, steps } from './catalogue.mjs';
 import { Leftovers } from './leftovers.mjs';
 
-/** @typedef {{ name: string, result: string, passed: number, failures: string[], ms: number }} Outcome */
+/** @typedef {import('./reporter.mjs').Counts & { name: string, result: string, ms: number }} Outcome */
 
 /** How many lines of a failure are repeated below the table: enough for a message and where it came from. */
 const LINES_OF_FAILURE = 12;
 
+/** Where a run records the time of every test file. */
+export const TIMES_FILE = '.cache/test-times.json';
+
+/** How many of the slowest test files are listed after a run. */
+const SLOWEST_SHOWN = 10;
+
 /**
- * The steps with these names. A name also selects all steps that begin with it (`e2e`); no names select all.
+ * Reads the command line: `--long`, the names of steps, and test files or folders (whatever has a slash or a dot).
+ * @param {string[]} args
+ * @returns {{ steps: import('./catalogue.mjs').Step[], scope: import('./catalogue.mjs').Scope }}
+ */
+export function planOf(args) {
+  const isLong = args.includes('--long');
+  const files = args.filter((arg) => /[/\\.]/.test(arg));
+  const names = args.filter((arg) => arg !== '--long' && !files.includes(arg));
+  const usual = steps.filter(({ runs }) => runs.includes(isLong ? 'long' : 'quick'));
+  const wanted = names.length > 0 ? chosen(names) : usual.filter(({ tests }) => tests || files.length === 0);
+  const hasTests = wanted.some(({ tests }) => tests);
+  return {
+    steps: steps.filter((step) => wanted.includes(step) || (hasTests && step.needed)),
+    scope: { isLong, files },
+  };
+}
+
+/**
+ * The steps with these names. A name also selects all steps that begin with it (`e2e`).
  * @param {string[]} names
  */
 export function chosen(names) {
@@ -20,28 +44,28 @@ export function chosen(names) {
       `there is no step "${unknown}"`,
       `name some of: ${steps.map((step) => step.name).join(' ')}`,
     );
-  return steps.filter((step) => names.length === 0 || names.some((name) => matches(step.name, name)));
+  return steps.filter((step) => names.some((name) => matches(step.name, name)));
 }
 
 /**
  * Runs a step to its end, whatever happens, and returns its outcome.
- * @param {import('./catalogue.mjs').Step} step @param {string} root @param {boolean} background
- * @param {() => boolean} isInterrupted Interrupted tests cannot clean up, so their processes are ended for them.
+ * @param {import('./catalogue.mjs').Step} step @param {string} root
+ * @param {import('./catalogue.mjs').Scope} scope @param {boolean} background
+ * @param {() => boolean} isInterrupted Interrupted tests cannot clean up, so what they leave is no failure.
  * @returns {Promise<Outcome>}
  */
-export async function outcomeOf(step, root, background, isInterrupted) {
+export async function outcomeOf(step, root, scope, background, isInterrupted) {
   const start = performance.now();
   const leftovers = step.tests ? new Leftovers() : null;
-  const outcome = await attempt(() => step.run(root, { ...process.env, ...leftovers?.env }, background));
-  const isCleared = isInterrupted();
-  if (isCleared) await leftovers?.clear();
-  const left = isCleared ? [] : ((await leftovers?.find()) ?? []);
+  const outcome = await attempt(() => step.run(root, { ...process.env, ...leftovers?.env }, scope, background));
+  const left = isInterrupted() ? [] : ((await leftovers?.find()) ?? []);
+  await leftovers?.clear();
   for (const line of left) say(step.name, `left behind: ${line}`);
   const failures = [...outcome.failures, ...left.map((line) => `left behind: ${line}`)];
   const result = outcome.result || (failures.length === 0 ? 'ok' : 'failed');
   const ms = performance.now() - start;
   say(step.name, `${result} in ${seconds(ms)}`);
-  return { name: step.name, passed: outcome.passed, failures, result, ms };
+  return { ...outcome, name: step.name, failures, result, ms };
 }
 
 /**
@@ -88,8 +112,8 @@ function explain(/** @type {unknown} */ error) {
 }
 
 /**
- * The table of all steps, then each failure again, since a long output has scrolled it away, and the counts alone
- * on the last line.
+ * The slowest test files, the table of all steps, then each failure again, since a long output has scrolled it away,
+ * and the counts alone on the last line.
  * @param {readonly Outcome[]} outcomes
  */
 export function summary(outcomes) {
@@ -103,7 +127,24 @@ export function summary(outcomes) {
   const passed = outcomes.reduce((total, outcome) => total + outcome.passed, 0);
   const steps = outcomes.filter(({ result }) => result === 'ok').length;
   const ok = passed > 0 ? `${passed} passed` : `${steps} ${steps === 1 ? 'step' : 'steps'} ok`;
-  return `\n${rows.join('\n')}\n\n${failures.join('\n')}\n${ok}, ${failures.length} failed\n`;
+  return `${slowest(outcomes)}\n${rows.join('\n')}\n\n${failures.join('\n')}\n${ok}, ${failures.length} failed\n`;
+}
+
+/**
+ * The time of every test file of a run, slowest first.
+ * @param {readonly Outcome[]} outcomes
+ */
+export function fileTimes(outcomes) {
+  return outcomes
+    .flatMap(({ name, times = [] }) => times.map((time) => ({ step: name, ...time })))
+    .sort((a, b) => b.ms - a.ms);
+}
+
+function slowest(/** @type {readonly Outcome[]} */ outcomes) {
+  const rows = fileTimes(outcomes)
+    .slice(0, SLOWEST_SHOWN)
+    .map(({ step, file, ms }) => `${step.padEnd(14)}${seconds(ms).padStart(8)}  ${file}\n`);
+  return rows.length === 0 ? '' : `\nThe slowest test files (all are in ${TIMES_FILE}):\n${rows.join('')}`;
 }
 
 function shortened(/** @type {string} */ text) {

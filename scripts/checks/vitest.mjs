@@ -10,16 +10,19 @@ const QUIET = { VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true' };
 
 /**
  * Runs some of the projects of vitest.config.ts, shown as they go.
- * @param {string} root @param {string[]} projects @param {NodeJS.ProcessEnv} env
- * @param {number} [workers] how many files run at a time, when not as many as vitest.config.ts says
+ * @param {string} root
+ * @param {{ projects: string[], files: readonly string[], workers: number | undefined }} options `files` selects test
+ * files by a part of their path; `workers` is how many run at a time, if not as many as vitest.config.ts says
+ * @param {NodeJS.ProcessEnv} env
  * @returns {Promise<Counts>}
  */
-export async function vitest(root, projects, env, workers) {
+export async function vitest(root, { projects, files, workers }, env) {
   const file = join(root, '.cache', `counts-${process.pid}.json`);
   mkdirSync(dirname(file), { recursive: true });
   const args = [
     join(root, 'node_modules', 'vitest', 'vitest.mjs'),
     'run',
+    ...(files.length === 0 ? [] : [...files, '--passWithNoTests']),
     ...projects.flatMap((name) => ['--project', name]),
     ...(workers === undefined ? [] : [`--maxWorkers=${workers}`]),
     '--reporter=default',
@@ -43,7 +46,7 @@ export async function vitest(root, projects, env, workers) {
 export function withCode(counts, code) {
   const { passed, failures } = counts ?? { passed: 0, failures: [] };
   const ended = (code !== 0 || !counts) && failures.length === 0;
-  return { passed, failures: ended ? [`the tests ended with ${code}, and say no more`] : failures };
+  return { ...counts, passed, failures: ended ? [`the tests ended with ${code}, and say no more`] : failures };
 }
 
 /** @returns {Counts | null} */

@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { cleanEnv } from './clean-env';
 import { TestNode } from './etcd-node';
 import { etcdctlAt } from './etcdctl';
-import { isFullMatrix } from '../matrix';
+import { isLongRun } from '../matrix';
 import { freePorts } from '../ports';
 
 /** A folder with an etcd and its etcdctl, and the etcd's version, such as 3.6.14. */
@@ -34,9 +34,9 @@ export function firstEtcd(): EtcdFolder {
   return first;
 }
 
-/** The etcds for scenarios that take long on each: the oldest and the newest, or all of them in the full matrix. */
+/** The etcds for scenarios that take long on each: the oldest and the newest, or all of them in the long run. */
 export function scenarioEtcds(): EtcdFolder[] {
-  return etcdFolders().filter((_, index, all) => isFullMatrix || index === 0 || index === all.length - 1);
+  return etcdFolders().filter((_, index, all) => isLongRun || index === 0 || index === all.length - 1);
 }
 
 /**

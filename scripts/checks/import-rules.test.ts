@@ -96,13 +96,13 @@ let violations: { rule: string; from: string }[] = [];
 
 /** A made-up source tree that breaks every rule at least once, checked in one run. */
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'quorate-arrows-'));
+  folder = await mkdtemp(join(tmpdir(), 'quorate-imports-'));
   const edges = [...Object.values(refused).flat(), ...allowed];
   const targets = edges.map(([, to]) => to).filter((to) => to.includes('.ts'));
   const sources = new Map(targets.map((file) => [file, 'export {};\n']));
   for (const [from, to] of edges) sources.set(from, importOf(from, to));
   sources.set('src-main/local/plan.ts', importOf('src-main/local/plan.ts', 'src-main/local/plan-parts.ts'));
-  sources.set('package.json', JSON.stringify({ name: 'house' }));
+  sources.set('package.json', JSON.stringify({ name: 'sample' }));
   for (const name of PACKAGES) {
     sources.set(
       `node_modules/${name}/package.json`,
@@ -116,7 +116,7 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-describe('the arrows of the house', () => {
+describe('the import rules', () => {
   it('have an example here for each rule', () => {
     expect(Object.keys(refused).sort()).toEqual(forbidden.map(({ name }) => name).sort());
   });
@@ -135,9 +135,9 @@ describe('the arrows of the house', () => {
 
 /** Turns a path of the tree into a relative import; a package keeps its name. */
 function importOf(from: string, to: string): string {
-  const inHouse = /^(src-|test\/)/.test(to);
+  const isOurs = /^(src-|test\/)/.test(to);
   const up = '../'.repeat(dirname(from).split('/').length);
-  return `import '${inHouse ? up + to.replace(/\.ts$/, '') : to}';\nexport {};\n`;
+  return `import '${isOurs ? up + to.replace(/\.ts$/, '') : to}';\nexport {};\n`;
 }
 
 async function write(path: string, text: string): Promise<void> {

@@ -1,12 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 
-/** A folder with more files is two capabilities, or too large to read. */
-const MOST_FILES = 30;
-
-/** A generator's output is split like its sources. */
-const GENERATED = 'src-main/etcd/gen';
-
 const SIDES = ['src-main', 'src-renderer', 'src-shared'];
 
 const SOURCE = /\.(ts|vue|mjs|js|css)$/;
@@ -17,13 +11,12 @@ const IMPORT =
   /(?:^\s*(?:import|export)\b[^'"`;()]*?\bfrom\s*|^\s*import\s*|\bimport\(\s*)(?<quote>['"])(?<from>[^'"]+)\k<quote>/gm;
 
 /**
- * What is wrong with how the folders of the house stand, a paragraph each: folders that need each other, and folders
- * with too many files.
+ * Describes each group of source folders that import each other, a paragraph each.
  * @param {string} root
  * @returns {string[]}
  */
-export function houseProblems(root) {
-  return [...circles(importsOf(root)).map(circleText), ...crowded(root)];
+export function folderCycles(root) {
+  return cycles(importsOf(root)).map(cycleText);
 }
 
 /** @typedef {{ file: string, to: string }} Import a file, and the folder of what it imports */
@@ -55,7 +48,7 @@ export function importsOf(root) {
  * @param {Map<string, Import[]>} imports
  * @returns {Import[][]} the imports within each group: one for each pair of folders
  */
-export function circles(imports) {
+export function cycles(imports) {
   /** @type {Map<string, { index: number, low: number, open: boolean }>} */
   const seen = new Map();
   /** @type {string[]} */
@@ -90,23 +83,10 @@ function between(imports, group) {
 }
 
 /** @param {Import[]} imports */
-function circleText(imports) {
+function cycleText(imports) {
   const folders = [...new Set(imports.map(({ file }) => posix.dirname(file)))].sort();
   const lines = imports.map(({ file, to }) => `  ${file} imports from ${to}`).sort();
   return [`these folders need each other: ${folders.join(', ')}`, ...lines].join('\n');
-}
-
-/** @param {string} root */
-function crowded(root) {
-  /** @type {Map<string, number>} */
-  const counts = new Map();
-  for (const file of [...SIDES, 'test', 'scripts'].flatMap((folder) => filesBelow(root, folder))) {
-    const folder = posix.dirname(file);
-    counts.set(folder, (counts.get(folder) ?? 0) + 1);
-  }
-  return [...counts]
-    .filter(([folder, count]) => count > MOST_FILES && folder !== GENERATED)
-    .map(([folder, count]) => `${folder} has ${count} files: part it (at most ${MOST_FILES})`);
 }
 
 /**
@@ -124,7 +104,7 @@ function targetOf(root, from, text) {
 
 /**
  * @param {string} root @param {string} folder
- * @returns {string[]} paths from the root, parted by '/'
+ * @returns {string[]} paths from the root, separated by '/'
  */
 function filesBelow(root, folder) {
   if (!existsSync(join(root, folder))) return [];

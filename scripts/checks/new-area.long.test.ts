@@ -7,34 +7,32 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { makeArea } from '../new-area.mjs';
 
 const run = promisify(execFile);
-/** What the compilers need of the house. */
-const HOUSE = [
+/** What the compilers need of the project. */
+const SOURCES = [
   'src-shared',
   'src-main',
   'src-renderer',
-  'test/support',
   'package.json',
   'electron.vite.config.ts',
-  'vitest.config.ts',
   'visible-templates.ts',
 ];
 const CONFIGS = ['base', 'shared', 'main', 'renderer'].map((name) => `tsconfig.${name}.json`);
 /** Two compilers on a busy machine. Milliseconds. */
 const COMPILED_WITHIN_MS = 600_000;
 
-let house = '';
+let copy = '';
 beforeAll(async () => {
-  house = await mkdtemp(join(tmpdir(), 'quorate-house-'));
-  for (const name of [...HOUSE, ...CONFIGS]) await cp(resolve(name), join(house, name), { recursive: true });
-  await symlink(resolve('node_modules'), join(house, 'node_modules'));
+  copy = await mkdtemp(join(tmpdir(), 'quorate-area-'));
+  for (const name of [...SOURCES, ...CONFIGS]) await cp(resolve(name), join(copy, name), { recursive: true });
+  await symlink(resolve('node_modules'), join(copy, 'node_modules'));
 });
-afterAll(() => rm(house, { recursive: true, force: true }));
+afterAll(() => rm(copy, { recursive: true, force: true }));
 
 it(
   'an area is a folder on each side, a contract file, a text file and an entry in four lists; then it compiles',
   async () => {
-    const before = await Promise.all(lists().map((file) => readFile(join(house, file), 'utf8')));
-    const { made, changed } = makeArea(house, 'sample');
+    const before = await Promise.all(lists().map((file) => readFile(join(copy, file), 'utf8')));
+    const { made, changed } = makeArea(copy, 'sample');
     expect(made).toEqual([
       'src-shared/contract/sample.ts',
       'src-main/sample/area.ts',
@@ -43,7 +41,7 @@ it(
       'src-renderer/i18n/en/sample.ts',
     ]);
     expect(changed).toEqual(lists());
-    const after = await Promise.all(lists().map((file) => readFile(join(house, file), 'utf8')));
+    const after = await Promise.all(lists().map((file) => readFile(join(copy, file), 'utf8')));
     const added = after.map(
       (text, index) => text.split('\n').length - (before[index] ?? '').split('\n').length,
     );
@@ -57,7 +55,7 @@ it(
 );
 
 it('a name that is no word is refused before anything is made', () => {
-  expect(() => makeArea(house, 'No name')).toThrow('one word');
+  expect(() => makeArea(copy, 'No name')).toThrow('one word');
 });
 
 function lists(): string[] {
@@ -71,9 +69,9 @@ function lists(): string[] {
 
 /** What the compilers of both sides say: nothing when all is well. */
 async function compiled(): Promise<string> {
-  const bin = join(house, 'node_modules');
+  const bin = join(copy, 'node_modules');
   const of = (script: string, config: string) =>
-    run(process.execPath, [join(bin, script), '-p', join(house, config)], { cwd: house }).then(
+    run(process.execPath, [join(bin, script), '-p', join(copy, config)], { cwd: copy }).then(
       ({ stdout }) => stdout,
       (error: unknown) => (error as { stdout: string }).stdout,
     );
@@ -82,7 +80,7 @@ async function compiled(): Promise<string> {
     extends: './tsconfig.renderer.json',
     include: ['src-renderer/*.d.ts', 'src-renderer/areas/sample/*'],
   };
-  await writeFile(join(house, 'tsconfig.area.json'), JSON.stringify(area));
+  await writeFile(join(copy, 'tsconfig.area.json'), JSON.stringify(area));
   const said = await Promise.all([
     of('@typescript/native/bin/tsc', 'tsconfig.main.json'),
     of('vue-tsc/bin/vue-tsc.js', 'tsconfig.area.json'),
