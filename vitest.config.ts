@@ -1,5 +1,6 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { resolve } from 'node:path';
+import { posix, resolve, sep } from 'node:path';
 import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
 import { isLongRun } from './test/support/matrix';
@@ -50,6 +51,23 @@ const DRILLS = ['drills/three-nodes', 'drills/five-nodes', 'raft/many-kills'].ma
 
 const LONG_FILES = isLongRun ? [] : ['**/*.long.test.ts'];
 
+/** The test files below `folders` that replace modules with `vi.mock`. Each of them needs a process of its own. */
+function mockingFiles(...folders: string[]): string[] {
+  return folders
+    .flatMap((folder) =>
+      readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) =>
+        posix.join(folder, ...file.split(sep)),
+      ),
+    )
+    .filter((file) => file.endsWith('.test.ts') && readFileSync(file, 'utf8').includes('vi.mock('));
+}
+
+const MOCKING = {
+  unit: mockingFiles('src-main', 'src-shared'),
+  integration: mockingFiles('test/integration'),
+};
+
+/** Files share a process by default, because loading the engine takes longer than most of their tests. */
 function project(name: string, { exclude = [], ...test }: ProjectConfig): UserWorkspaceConfig {
   return {
     resolve: { alias },
@@ -57,6 +75,7 @@ function project(name: string, { exclude = [], ...test }: ProjectConfig): UserWo
       name,
       exclude: [...LONG_FILES, ...exclude],
       tags: [{ name: 'long', description: 'Runs only in npm run test:long', skip: !isLongRun }],
+      isolate: false,
       ...DEADLINES,
       ...test,
     },
@@ -76,7 +95,9 @@ export default defineConfig({
     projects: [
       project('unit', {
         include: ['src-{main,shared}/**/*.test.ts', 'scripts/**/*.test.ts', 'test/bench/**/*.test.ts'],
+        exclude: MOCKING.unit,
       }),
+      project('unit-mocked', { include: MOCKING.unit, isolate: true }),
       {
         plugins: [vueWithVisibleText()],
         ...project('renderer', {
@@ -86,11 +107,11 @@ export default defineConfig({
           execArgv: ['--no-experimental-webstorage'].filter((flag) =>
             process.allowedNodeEnvironmentFlags.has(flag),
           ),
-          isolate: false,
           setupFiles: ['src-renderer/fresh-page.fixture.ts'],
         }),
       },
-      withProcesses('integration', { include: ['test/integration/**/*.test.ts'], exclude: DRILLS }),
+      withProcesses('integration', { include: ['test/integration/**/*.test.ts'], exclude: [...DRILLS, ...MOCKING.integration] }),
+      withProcesses('integration-mocked', { include: MOCKING.integration, isolate: true }),
       withProcesses('contract', { include: ['test/contract/**/*.test.ts'] }),
       withProcesses('versions', { include: VERSION_MATTERS }),
       withProcesses('drills', { include: DRILLS }),

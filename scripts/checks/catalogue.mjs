@@ -77,9 +77,9 @@ export const steps = [
       return { passed: 0, failures: [] };
     },
   },
-  tests('unit', { projects: ['unit', 'renderer'] }),
+  tests('unit', { projects: ['unit', 'unit-mocked', 'renderer'] }),
   tests('integration', {
-    projects: ['integration', 'contract'],
+    projects: ['integration', 'integration-mocked', 'contract'],
     needs: ['etcd', 'curl', 'browser'],
     workers: WAITING,
   }),
