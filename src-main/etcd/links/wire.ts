@@ -273,7 +273,21 @@ export class Wire implements Disposable {
   /** The client for a call: another one when the dial of the last has failed, and it has rested. */
   get #ready(): Client {
     if (this.#hasFailed && this.#dials.hasRested) this.#use(this.#open());
+    else if (this.#wouldSkipDetour) {
+      // A server that is shutting down may still answer the last calls, so `#use` must not destroy their session.
+      this.#sessions.delete(this.#client);
+      this.#use(this.#open());
+    }
     return this.#client;
+  }
+
+  /** After a lost connection, gRPC dials its last address again without waiting for the detour's answer. */
+  get #wouldSkipDetour(): boolean {
+    return (
+      this.#options.route.kind === 'detour' &&
+      this.#sessions.has(this.#client) &&
+      this.#client.getChannel().getConnectivityState(false) === IDLE
+    );
   }
 
   #replace(client: Client): void {

@@ -86,6 +86,26 @@ it('a detour may lead elsewhere at the next connection', async () => {
   await until('the second way is taken', () => getKey(client, key));
 });
 
+it('a detour that closes is not bypassed, although its last place still answers', async () => {
+  const proxy = await TcpProxy.open(plainPlace.port);
+  open.add(proxy);
+  let isClosed = false;
+  const client = clientOf(
+    PLAIN,
+    detour(() => {
+      if (isClosed) throw new Error('the tunnel is closed');
+      return placeOf(proxy.url);
+    }),
+  );
+  await put(client, { key, value });
+  isClosed = true;
+  const { channel } = await client.pick();
+  const lost = new Promise<void>((resolve) => void open.add(channel.onLost(resolve)));
+  proxy.redirect(plainPlace.port);
+  await lost;
+  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
+});
+
 it('a detour that is closed says why, and a write over it was never sent', async () => {
   const client = clientOf(
     PLAIN,
