@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { boltEntries, readBolt } from './bolt';
+import { readBolt } from './bolt';
 import { databaseOf } from './data-says';
 import { idIn } from './wal';
 
@@ -14,15 +14,6 @@ export function peerUrlsIn(dataFolder: string): readonly string[] {
     return member ? urlsOf(member) : [];
   } catch {
     // etcd says what is wrong with damaged data when it starts.
-    return [];
-  }
-}
-
-/** As `peerUrlsIn`, for all members that the data lists. */
-export function allPeerUrlsIn(dataFolder: string): readonly string[] {
-  try {
-    return Array.from(boltEntries(databaseOf(dataFolder), 'members'), ([, member]) => urlsOf(member)).flat();
-  } catch {
     return [];
   }
 }
