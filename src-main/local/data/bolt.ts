@@ -17,8 +17,6 @@ const BRANCH = 0x01;
 const LEAF = 0x02;
 /** A page with all that belongs to it is at most this large here: what is looked for is small. Bytes. */
 const MOST_BYTES = 16 * 1024 * 1024;
-/** The most that is read without yielding to the event loop. The file's size is no limit, because it may be sparse. Bytes. */
-const MOST_AT_ONCE = 3 * MOST_BYTES;
 /** A bucket's value begins with the ID of its root page and a sequence number. */
 const BUCKET_HEADER = 16;
 /** The flag of an entry whose value is a bucket. */
@@ -28,8 +26,6 @@ const META_PAGES = 2n;
 const NO_FREELIST = 2n ** 64n - 1n;
 /** With this count, a freelist has its real length in its first element. */
 const LONG_FREELIST = 0xffff;
-/** A check takes a byte of memory for each page. With etcd's usual page size these are 256 GiB; etcd advises 8 at most. */
-const MOST_PAGES = 2 ** 26;
 /** Levels of a tree, at most. One with ten million keys has five. */
 const DEEPEST = 32;
 
@@ -47,7 +43,7 @@ type Entry = readonly [key: Buffer, value: Buffer, isBucket: boolean];
 export function readBolt(path: string, bucket: string, key: string): Buffer | null {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const pageAt = pagesOf(descriptor, MOST_AT_ONCE);
+    const pageAt = pagesOf(descriptor);
     const page = bucketPage(pageAt, bucket);
     return page && search(pageAt, page, Buffer.from(key));
   } finally {
@@ -55,15 +51,12 @@ export function readBolt(path: string, bucket: string, key: string): Buffer | nu
   }
 }
 
-/**
- * Each key of such a bucket with its value, in order; views that are valid until the next one. Throws as `readBolt`, also after
- * reading `mostBytes`. Only a caller that yields between entries may raise that limit.
- */
-export function* boltEntries(path: string, bucket: string, mostBytes = MOST_AT_ONCE): Generator<Entry> {
+/** Each key of such a bucket with its value, in order; views that are valid until the next one. Throws as `readBolt`. */
+export function* boltEntries(path: string, bucket: string): Generator<Entry> {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const page = bucketPage(pagesOf(descriptor, MOST_AT_ONCE), bucket);
-    const pageAt = pagesOf(descriptor, mostBytes);
+    const pageAt = pagesOf(descriptor);
+    const page = bucketPage(pageAt, bucket);
     if (page) yield* entriesUnder(pageAt, page);
   } finally {
     closeSync(descriptor);
@@ -95,7 +88,7 @@ export function* allBoltEntries(path: string): Generator<Entry> {
 export function lastBoltKey(path: string, bucket: string): Buffer | null {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const pageAt = pagesOf(descriptor, MOST_AT_ONCE);
+    const pageAt = pagesOf(descriptor);
     let page = bucketPage(pageAt, bucket);
     for (let level = 0; level < DEEPEST; level++) {
       const last = (page?.readUInt16LE(10) ?? 0) - 1;
@@ -147,9 +140,8 @@ function orderCheck(): OrderCheck {
 
 /** As `pagesOf`, but each page can be read once, and none that bbolt may overwrite. */
 function checkedPagesOf(descriptor: number): PageAt {
-  const pageAt = pagesOf(descriptor, Infinity);
+  const pageAt = pagesOf(descriptor);
   const { pages, root, freelist } = newestMeta(descriptor, fstatSync(descriptor).size);
-  if (pages > MOST_PAGES) throw new BoltDamaged();
   const taken = new Uint8Array(pages).fill(1, 0, Number(META_PAGES));
   const take = (id: number) => {
     if (taken[id] !== 0) throw new BoltDamaged();
@@ -172,13 +164,13 @@ function checkedPagesOf(descriptor: number): PageAt {
   return checked;
 }
 
-function pagesOf(descriptor: number, mostBytes: number): PageAt {
+function pagesOf(descriptor: number): PageAt {
   const { size } = fstatSync(descriptor);
   const { pageSize, root, pages } = newestMeta(descriptor, size);
   // The file was cut off. Free pages at its end may never have been written, so half of the size is enough.
   if (pages * pageSize > 2 * size) throw new BoltDamaged();
   // A tree has each page once. In a damaged file, pages may form a cycle.
-  let left = Math.min(size, mostBytes);
+  let left = size;
   return (id = root) => {
     const page = readPage(descriptor, { id, pageSize, size });
     left -= page.length;
@@ -327,14 +319,7 @@ function childAt(branch: Buffer, index: number): readonly [firstKey: Buffer, id:
 }
 
 /** The entries of the tree under `page`, in order. Only a leaf that is a whole tree may be empty. */
-function* entriesUnder(
-  pageAt: PageAt,
-  page: Buffer,
-  check?: OrderCheck,
-  above: readonly Buffer[] = [],
-): Generator<Entry> {
-  const [level, path] = [above.length, [...above, page]];
-  if (path.reduce((bytes, { length }) => bytes + length, 0) > MOST_AT_ONCE) throw new BoltDamaged();
+function* entriesUnder(pageAt: PageAt, page: Buffer, check?: OrderCheck, level = 0): Generator<Entry> {
   const flags = page.readUInt16LE(8);
   const count = page.readUInt16LE(10);
   if ((flags !== LEAF && flags !== BRANCH) || level === DEEPEST) throw new BoltDamaged();
@@ -347,7 +332,7 @@ function* entriesUnder(
     } else {
       const [first, next] = childAt(page, index);
       check?.(first, BRANCH);
-      yield* entriesUnder(pageAt, pageAt(next), check, path);
+      yield* entriesUnder(pageAt, pageAt(next), check, level + 1);
     }
   }
 }

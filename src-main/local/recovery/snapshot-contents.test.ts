@@ -6,15 +6,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { freeBytes } from '../../base/files/free-space';
 import { Breather } from '../../base/pace/slices';
 import { boltEntries, checksumOf } from '../data/bolt';
-import {
-  circle,
-  fileOf,
-  leaf as leafOf,
-  meta,
-  PAGE,
-  withBucket,
-  withLarge,
-} from '../data/bolt-pages.fixture';
+import { leaf as leafOf, meta, PAGE, withBucket, withLarge } from '../data/bolt-pages.fixture';
 import { contentsOf, refuseDamaged, refuseWithoutRoom } from './snapshot-contents';
 
 vi.mock('../../base/files/free-space', { spy: true });
@@ -49,17 +41,6 @@ it('reading lets the event loop turn, even between revisions without a key', asy
 
 it('reading ends when nobody waits for it any more', async () => {
   await expect(contentsOf(snapshotInSlices(), AbortSignal.abort('closed'))).rejects.toBe('closed');
-});
-
-it('a chain of huge pages in a sparse file is refused, instead of read at once', async () => {
-  const file = join(folder, 'snapshot.db');
-  const bucket = Buffer.alloc(16);
-  bucket.writeBigUInt64LE(3n);
-  const chain = [4n, 5n, 6n, 7n].map((next) => circle(next, 4095));
-  const last = leafOf('\0'.repeat(17), Buffer.from('\n\x01a'));
-  writeFileSync(file, fileOf([meta(7n, 2n), meta(8n, 2n), leafOf('key', bucket), ...chain, last]));
-  truncateSync(file, 2 ** 27);
-  await expect(contentsOf(file)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
 });
 
 /** 250 keys of 112 KiB, which differ at their ends, and the deletion of the first. */
@@ -103,13 +84,10 @@ it('stops counting keys above a bound, and still reads the last revision', async
   expect(await contentsOf(file, undefined, 2)).toMatchObject({ revision: 5n, keys: null });
 });
 
-const numbers = (length: number) => Array.from({ length }, (_, at) => String(100 + at));
-
 it.each([
   ['members that are out of order', 'members', ['11', 'aa'], ['aa', '11']],
   ['one member twice', 'members', ['aa'], ['aa', 'aa']],
   ['a member under another ID', 'members', ['aa'], ['00aa']],
-  ['very many alarms', 'alarm', numbers(50), numbers(51)],
 ])('a snapshot with %s is refused', async (_, bucket, good, bad) => {
   const file = join(folder, 'snapshot.db');
   const check = (keys: readonly string[]) => {
@@ -166,11 +144,6 @@ function claiming(pages: number): string {
   truncateSync(file, pages * PAGE);
   return file;
 }
-
-it('refuses a file that claims more pages than can be checked', async () => {
-  await expect(refuseDamaged(claiming(2 ** 26))).resolves.toBeUndefined();
-  await expect(refuseDamaged(claiming(2 ** 26 + 1))).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
-});
 
 it('asks for room for a database in each node, and for one more', async () => {
   const file = claiming(2 ** 20 / PAGE);

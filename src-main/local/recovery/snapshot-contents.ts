@@ -37,9 +37,6 @@ const MOST_COUNTED = 1_000_000;
 /** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
 const [SECTOR, CHECKSUM] = [512, 32];
 
-/** A node lists all alarms in its status, and a status with very many is refused. A member raises two at most. */
-const MOST_ALARMS = 50;
-
 /** Whether a file of so many bytes ends with a checksum. A copy of a member's database does not. */
 export function hasChecksum(size: number): boolean {
   return size % SECTOR === CHECKSUM;
@@ -103,7 +100,6 @@ async function matchesChecksum(file: string, signal?: AbortSignal): Promise<bool
 
 async function walk(file: string, signal?: AbortSignal): Promise<void> {
   const breather = new Breather();
-  if (hasMoreEntries(file, 'alarm', MOST_ALARMS)) throw new BoltDamaged();
   const entries = allBoltEntries(file);
   try {
     while (!entries.next().done) if (breather.isDue) await breather.breathe(signal);
@@ -141,7 +137,7 @@ async function read(file: string, mostCounted: number, signal?: AbortSignal): Pr
   let keys: Set<string> | null = new Set();
   // A compaction may have removed the last entries.
   let revision = readBolt(file, 'meta', 'finishedCompactRev')?.readBigUInt64BE(0) ?? 1n;
-  for (const [at, entry] of boltEntries(file, 'key', Infinity)) {
+  for (const [at, entry] of boltEntries(file, 'key')) {
     if (breather.isDue) await breather.breathe(signal);
     const own = at.readBigUInt64BE(0);
     if (own > revision) revision = own;
