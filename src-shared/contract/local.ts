@@ -88,6 +88,8 @@ export const recordProblem = v.variant('kind', [
   v.object({ kind: v.literal('damaged'), field: v.string(), detail: v.string() }),
   /** It is the record of another cluster, with that ID. */
   v.object({ kind: v.literal('other-cluster'), cluster: v.string() }),
+  /** It is older than the data or the process of that node, as a record from a backup is. */
+  v.object({ kind: v.literal('outdated'), node: v.string() }),
   v.object({ kind: v.literal('missing') }),
   /** The whole folder was removed while its nodes ran. */
   v.object({ kind: v.literal('gone') }),

@@ -26,8 +26,13 @@ export function refusalOfOutdated(
   ];
   if (node === undefined) return null;
   const { name, keepRunning } = record;
-  const problem = { kind: 'damaged', field: 'nodes', detail: `it is older than the node ${node}` } as const;
-  return { folder, problem, name, keepRunning, ports: [...portsOf(record).keys()] };
+  return {
+    folder,
+    problem: { kind: 'outdated', node },
+    name,
+    keepRunning,
+    ports: [...portsOf(record).keys()],
+  };
 }
 
 /** Whether the record has the node of this process, at the ports that the process uses. */

@@ -46,6 +46,7 @@ it.each<[RecordProblem, RegExp]>([
   [{ kind: 'damaged', field: '', detail: 'Unexpected end' }, /^cluster\.json is damaged: Unexpected end\./],
   [{ kind: 'damaged', field: 'nodes.0.name', detail: 'Bad' }, /^“nodes\.0\.name” in .* not valid: Bad\./],
   [{ kind: 'other-cluster', cluster: 'ab' }, /belongs to the cluster ab\. Rename the folder to ab\./],
+  [{ kind: 'outdated', node: 'n2' }, /^cluster\.json is older than the node n2, .* Then press Reload\.$/],
   [{ kind: 'missing' }, /^There is no cluster\.json\./],
   [
     { kind: 'link', target: '/disk/ab', detail: 'ENOENT: no such file' },

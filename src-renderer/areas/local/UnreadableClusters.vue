@@ -16,7 +16,7 @@ const connection = useConnection();
 /** Also above a remote cluster: they have no entry of their own that the user could choose. */
 const unreadable = computed(() => clusters.state?.unreadable ?? []);
 const hasLostRecord = computed(() =>
-  unreadable.value.some(({ problem: { kind } }) => kind === 'damaged' || kind === 'missing'),
+  unreadable.value.some(({ problem: { kind } }) => ['damaged', 'outdated', 'missing'].includes(kind)),
 );
 
 const named = (nodes: UnreadableState['nodes']) =>
@@ -33,6 +33,8 @@ function sentence(problem: RecordProblem): string {
         : t('local.unreadable.damagedField', { ...problem });
     case 'other-cluster':
       return t('local.unreadable.otherCluster', { ...problem });
+    case 'outdated':
+      return t('local.unreadable.outdated', { ...problem });
     case 'missing':
       return t('local.unreadable.missing');
     case 'gone':

@@ -26,6 +26,8 @@ export default {
       '“{field}” in cluster.json is not valid: {detail}. Repair it, or remove the folder if you no longer need the cluster. Then press Reload.',
     otherCluster:
       'cluster.json belongs to the cluster {cluster}. Rename the folder to {cluster}. If that name is taken, first check which of the two folders has the data that you want. Then press Reload.',
+    outdated:
+      'cluster.json is older than the node {node}, for example because it comes from a backup. Put back the cluster.json that belongs to these nodes. Then press Reload.',
     missing:
       'There is no cluster.json. Put it back, or remove the folder if you no longer need its data. Then press Reload.',
     link: 'This folder is a link to {target}, which cannot be opened: {detail}. Connect the disk that it is on or repair the link, then press Reload. Remove the link if you no longer need the cluster.',

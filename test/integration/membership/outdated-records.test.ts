@@ -33,10 +33,9 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
 
   /** Expects the only cluster to be refused because of `node`. */
   function expectRefusal({ state }: LocalClusters, node: string): void {
-    const detail: unknown = expect.stringContaining(node);
     expect(state.value).toMatchObject({
       clusters: [],
-      unreadable: [{ problem: { kind: 'damaged', detail } }],
+      unreadable: [{ problem: { kind: 'outdated', node } }],
     });
   }
 
