@@ -1,5 +1,4 @@
-// npm run bench -- NAME...: measures the figures that design.md limits, one JSON object a line. See
-// docs/bench.md.
+// npm run bench -- NAME...: prints one JSON object for each figure. See docs/reference/performance.md.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { displayWrapper, provide } from './checks/needs.mjs';

@@ -1,4 +1,4 @@
-// npm run drill -- NAME: sets up what is missing, and runs a drill without a window. See docs/drills.md.
+// npm run drill -- NAME: sets up what is missing, and runs a drill without a window. See docs/reference/drills.md.
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from './steps/build.mjs';

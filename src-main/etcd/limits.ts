@@ -34,9 +34,6 @@ export const MOST_TOLD_RANGES_KIB = 64;
 /** A member list is cut to this length, because every update sends it to the windows. etcd advises seven. */
 export const MOST_MEMBERS = 100;
 
-/** Revisions, terms and indexes count up by one and stay below this: a million a second would take 146,000 years. */
-export const COUNT_LIMIT: bigint = 2n ** 62n;
-
 /** How long a member that answers its probes may take to send one value; see `CallOptions`. */
 export const VALUE_DEADLINE = { deadlineMs: 60_000, stretches: true } as const;
 

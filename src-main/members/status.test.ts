@@ -34,7 +34,6 @@ describe('the status of a member', () => {
       raftIndex: '1152921504606846976',
       raftAppliedIndex: '12',
       revision: '7',
-      impossible: [],
       errors: ['memberID:1 alarm:NOSPACE '],
       downgrade: { enabled: true, target: '3.5.0' },
     });

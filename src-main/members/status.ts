@@ -25,7 +25,6 @@ export function memberStatus(response: StatusResponse): MemberStatus {
     raftIndex: String(raftAppliedIndex > raftIndex ? raftAppliedIndex : raftIndex),
     raftAppliedIndex: String(raftAppliedIndex),
     revision: String(header?.revision ?? 0n),
-    impossible: [],
     errors: response.errors,
     downgrade: since36 ? { enabled, target: targetVersion } : null,
   };

@@ -6,7 +6,7 @@ import { pause } from '../base/live';
 import { silentLog } from '../base/log';
 import { keepAliveOnce } from '../etcd/calls/lease';
 import { hasValue, putOperation, range, rangeOperation } from '../etcd/calls/kv';
-import { kvCalls } from '../etcd/calls/kv-answers';
+import { KV } from '../etcd/gen/kv_pb';
 import { EtcdClient } from '../etcd/links/client';
 import { openCredentials } from '../etcd/links/credentials';
 import { verdictOf } from '../etcd/verdict';
@@ -182,7 +182,7 @@ class Load {
         answering.map(({ endpoint }) => {
           const key = this.#key('.'.repeat(bytes / answering.length));
           const request = { key, countOnly: true, serializable: true };
-          return this.#client.callAt(endpoint, kvCalls.range, request, { signal, mostBytes: ANSWER_BYTES });
+          return this.#client.callAt(endpoint, KV.method.range, request, { signal, mostBytes: ANSWER_BYTES });
         }),
       ),
     );
@@ -369,13 +369,13 @@ class Load {
     const key = this.#key(name);
     const options = { deadlineMs: this.#answerMs, needsLeader: true, mostBytes: ANSWER_BYTES };
     if (value === null) {
-      const { header, kvs } = await this.#client.callAt(endpoint, kvCalls.range, { key }, options);
+      const { header, kvs } = await this.#client.callAt(endpoint, KV.method.range, { key }, options);
       return { operation: 'get', revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };
     }
     if (--this.#writesLeft <= 0) this.end(this.#whenFull);
     const put = { key, value: valueOf(value, plan.valueBytes), lease };
     if (expected === null) {
-      const { header } = await this.#client.callAt(endpoint, kvCalls.put, put, options);
+      const { header } = await this.#client.callAt(endpoint, KV.method.put, put, options);
       return { operation: 'put', revision: header?.revision ?? 0n, value };
     }
     const swap = {
@@ -383,7 +383,7 @@ class Load {
       success: [putOperation(put)],
       failure: [rangeOperation({ key })],
     };
-    const { header, responses } = await this.#client.callAt(endpoint, kvCalls.txn, swap, options);
+    const { header, responses } = await this.#client.callAt(endpoint, KV.method.txn, swap, options);
     const [revision, response] = [header?.revision ?? 0n, responses[0]?.response];
     if (response?.case !== 'responseRange') return { operation: 'put', revision, value };
     return { operation: 'get', revision, value: nameIn(response.value.kvs[0]?.value) };

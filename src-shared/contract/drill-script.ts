@@ -3,7 +3,7 @@ import { clusterTuning, defaultTuning, MOST_NODES } from './local';
 import { pattern } from './playground';
 import { workloadPlan } from './workload';
 
-/* What a drill's YAML may say. docs/drills.md explains each word. */
+/* What a drill's YAML may say. docs/reference/drills.md explains each word. */
 
 const between = (least: number, most: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));

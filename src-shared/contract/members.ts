@@ -10,24 +10,9 @@ import { health, leader } from './health';
 /** A 64-bit ID as etcd prints it: lower-case hex without leading zeros. */
 const hexId = v.pipe(v.string(), v.regex(/^[0-9a-f]+$/));
 
-const figure = v.picklist(['dbSize', 'dbSizeInUse', 'raftTerm', 'raftIndex', 'raftAppliedIndex', 'revision']);
-/** A figure of a member's status that cannot be true, which is then null there. */
-const impossible = v.object({
-  figure,
-  /** The figure as the member told it, in decimal. */
-  said: v.pipe(v.string(), v.regex(/^-?\d+$/)),
-  /**
-   * `negative`: it is below zero. `too-large`: no cluster gets that far. `above-size`: more of the database is in use
-   * than there is. `below-applied`: the member applied entries that are not committed.
-   */
-  why: v.picklist(['negative', 'too-large', 'above-size', 'below-applied']),
-});
-export type Impossible = v.InferOutput<typeof impossible>;
-export type MemberFigure = Impossible['figure'];
-
 /**
  * The status that one member reports (`Maintenance.Status`, asked of that member only). null means "this server is
- * too old to tell", or that what it tells cannot be true (`impossible`); never "zero".
+ * too old to tell", never "zero".
  */
 export const memberStatus = v.object({
   clusterId: hexId,
@@ -49,7 +34,6 @@ export const memberStatus = v.object({
   raftAppliedIndex: v.nullable(decimal),
   /** The revision of this member's store (from the response header). */
   revision: v.nullable(decimal),
-  impossible: v.array(impossible),
   errors: v.array(v.string()),
   /** Since etcd 3.6. */
   downgrade: v.nullable(v.object({ enabled: v.boolean(), target: v.string() })),

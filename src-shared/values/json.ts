@@ -1,8 +1,3 @@
-/** `JSON.parse` with an unknown result. */
-export function parseJson(text: string): unknown {
-  return JSON.parse(text);
-}
-
 /** The value of a JSON text; undefined when the text is not JSON. */
 export function jsonOf(text: string | null): unknown {
   try {

@@ -1,6 +1,6 @@
 import { Damaged, Fields } from '../fields';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
-import { COUNT_LIMIT, MOST_OTHER_FIELDS } from '../limits';
+import { MOST_OTHER_FIELDS } from '../limits';
 
 /** The field number of the events in a response of a watch. */
 export const EVENTS = 11;
@@ -15,8 +15,6 @@ const none: Uint8Array = new Uint8Array(0);
 
 /** Events of a response, at least one. */
 export class EventRun implements Iterable<Event> {
-  /** Whether no revision comes after a later one. */
-  isOrdered = true;
   /** The revisions of its first and its last event. */
   first = 0n;
   last = 0n;
@@ -46,7 +44,6 @@ export class EventRun implements Iterable<Event> {
     const revision = event.kv?.modRevision ?? 0n;
     if (this.#count === 0) this.first = revision;
     else if (revision !== this.last) {
-      if (revision < this.last) this.isOrdered = false;
       this.#previous = this.last;
       this.#lastStart = start;
       this.#lastAt = this.#count;
@@ -140,11 +137,5 @@ function decodeKeyValue(at: Fields): KeyValue {
         lease = fields.int64;
     }
   }
-  if (!isCount(createRevision) || !isCount(modRevision) || !isCount(version)) throw new Damaged('revision');
   return { $typeName: 'mvccpb.KeyValue', key, createRevision, modRevision, version, value, lease };
-}
-
-/** Whether a revision or a version can be true; a deleted key has 0 for what it does not have any more. */
-function isCount(figure: bigint): boolean {
-  return figure >= 0n && figure < COUNT_LIMIT;
 }

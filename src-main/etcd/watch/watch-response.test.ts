@@ -4,7 +4,6 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
 import { Event_EventType, type Event } from '../gen/mvcc_pb';
 import { type WatchResponse, WatchResponseSchema } from '../gen/watch_pb';
-import { COUNT_LIMIT } from '../limits';
 import { fuzz } from '../random-bytes.fixture';
 import { readResponse } from './watch-response';
 
@@ -18,7 +17,7 @@ function read(bytes: Uint8Array) {
 
 const int64 = fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n);
 const uint64 = fc.bigInt(0n, 2n ** 64n - 1n);
-const figure = fc.bigInt(0n, COUNT_LIMIT - 1n);
+const figure = fc.bigInt(0n, 2n ** 63n - 1n);
 const pair = fc.record({
   key: fc.uint8Array({ maxLength: 200 }),
   value: fc.uint8Array({ maxLength: 200 }),
@@ -88,18 +87,6 @@ describe('a response of a watch, decoded by hand', () => {
     expect(decode.mock.lastCall?.[0]?.byteLength).toBeLessThan(4096);
   });
 
-  it.each([
-    ['was created at revision -5', { createRevision: -5n }],
-    ['was changed at a revision that no cluster reaches', { modRevision: COUNT_LIMIT }],
-    ['has the version -3', { version: -3n }],
-  ])('is refused with a key that %s, now or before', (_, figures) => {
-    const kv = { key: Uint8Array.of(97), modRevision: 6n };
-    for (const event of [{ kv: { ...kv, ...figures } }, { kv, prevKv: { ...kv, ...figures } }]) {
-      const message = create(WatchResponseSchema, { events: [event] });
-      expect(() => read(toBinary(WatchResponseSchema, message))).toThrow('revision');
-    }
-  });
-
   it('is read or refused, whatever its bytes', async () => {
     const pairOf = (key: string) => ({
       key: Buffer.from(key),
@@ -125,7 +112,6 @@ function told({ events, ...rest }: ReturnType<typeof read>) {
     ...rest,
     events: [...(events ?? [])].map(plain),
     parts: [...(before ?? []), ...(ofLast ?? [])].map(plain),
-    isOrdered: events?.isOrdered ?? true,
     last: [...(ofLast ?? [])].map(plain),
     ends: events && [events.first, events.last],
   };
@@ -144,7 +130,6 @@ function toldBy({ header, events, ...message }: WatchResponse) {
     clusterId: header?.clusterId ?? 0n,
     events: events.map(plain),
     parts: events.map(plain),
-    isOrdered: revisions.every((revision, at) => at === 0 || revision >= (revisions[at - 1] ?? 0n)),
     last: events.slice(from).map(plain),
     ends: events.length === 0 ? null : [revisions[0], last],
   };

@@ -17,7 +17,6 @@ const status: MemberStatus = {
   raftIndex: '3',
   raftAppliedIndex: '3',
   revision: '1',
-  impossible: [],
   errors: [],
   downgrade: null,
 };

@@ -16,7 +16,7 @@ import { clientUrl } from '../process/plan';
 import { spawnFailure } from '../process/spawn-failure';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
-import type { ListensAt, NodeFate, NodeRecord } from '../record/record';
+import type { ListensAt, NodeRecord } from '../record/record';
 import type { Reason } from './trouble';
 
 /** The settings for a node's start, which may differ each time. */
@@ -32,8 +32,8 @@ export interface NodeEvents {
   readonly changed: () => void;
   /** Its record changed, but nothing that is shown. */
   readonly recordChanged: () => void;
-  /** Its process ended; `fate` must be saved. */
-  readonly ended: (fate: NodeFate) => void;
+  /** Its process ended; its record must be saved. */
+  readonly ended: () => void;
 }
 
 /** SIGKILL follows SIGTERM after this time. Without open calls, etcd ends in well under a second. */
@@ -375,7 +375,7 @@ export class LocalNode {
       this.#intent.kind === 'none' && this.record.diskFails ? { kind: 'fail-disk' } : this.#intent;
     const fate = fateOf(intent, end, new Date().toISOString(), this.notes.run);
     this.notes.noteFate(fate);
-    this.#events.ended(fate);
+    this.#events.ended();
     if (saysRemoved(fate)) this.notes.noteRemoved(true);
     this.#events.changed();
   }

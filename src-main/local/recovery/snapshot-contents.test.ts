@@ -114,7 +114,6 @@ it('an entry with two keys counts as the last one, as in etcd', async () => {
 });
 
 it.each([
-  ['a member with two IDs', refuseDamaged, 'members', '1', '{"id":1,"ID":2}'],
   ['a false deletion', contentsOf, 'key', 'x'.padStart(18, '\0'), '\n\x01a'],
 ])('%s is damage', async (_, read, bucket, key, value) => {
   const file = join(folder, 'snapshot.db');

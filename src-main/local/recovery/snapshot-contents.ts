@@ -1,11 +1,9 @@
 import { createHash } from 'node:crypto';
 import { stat } from 'node:fs/promises';
-import { parseJson } from '@shared/values/json';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { freeBytes } from '../../base/files/free-space';
 import { openRegular } from '../../base/files/regular-file';
-import { mapKey } from '../../base/memory/map-key';
 import { Breather } from '../../base/pace/slices';
 import { Fields } from '../../etcd/fields';
 import { allBoltEntries, BoltDamaged, boltEntries, boltSize, hasMoreEntries, readBolt } from '../data/bolt';
@@ -112,13 +110,10 @@ async function walk(file: string, signal?: AbortSignal): Promise<void> {
   }
 }
 
-/** The ID of a member in hex; null unless it has exactly one. etcd cannot delete a member whose key differs, and would dial it. */
+/** The ID of a member in hex, read as text because it has 64 bits. etcd cannot delete a member whose key differs, and would dial it. */
 function idOf(member: Buffer): string | null {
-  const [, id, rest] = /^\{"id":(\d{1,20}),(.*)$/s.exec(member.toString()) ?? [];
-  if (id === undefined) return null;
-  // Go ignores the case of a name, and takes the last one.
-  const names = Object.keys(parseJson(`{${rest ?? ''}`) as object);
-  return names.some(({ length }) => length === 'id'.length) ? null : BigInt(id).toString(16);
+  const id = /^\{"id":(\d{1,20}),/.exec(member.toString())?.[1];
+  return id === undefined ? null : BigInt(id).toString(16);
 }
 
 async function orUnusable<T>(file: string, read: () => Promise<T>, signal?: AbortSignal): Promise<T> {
@@ -169,5 +164,6 @@ function keyIn(entry: Buffer): string | null {
     // Go cuts a field's number to 32 bits.
     if (fields.no % 2 ** 32 === 1) key = entry.subarray(fields.start, fields.end);
   }
-  return key && mapKey(key, KEPT_WHOLE);
+  if (key && key.length > KEPT_WHOLE) key = createHash('sha256').update(key).digest();
+  return key && key.toString('latin1');
 }

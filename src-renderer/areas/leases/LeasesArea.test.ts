@@ -10,7 +10,7 @@ import { firstRows } from '../../lists/first-rows.fixture';
 import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
-import { sampleCluster, sampleRow, unreachable } from '../../members/sample';
+import { sampleCluster, sampleMembers, sampleRow, unreachable } from '../../members/sample';
 import type { copyText } from '../../ui/clipboard';
 import type { showToast } from '../../ui/overlays/toast';
 import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
@@ -162,7 +162,7 @@ describe('the list', () => {
     await flushPromises();
     expect(view.text()).not.toContain('knows of no leader');
     const answers = [sampleRow(0), sampleRow(1, unreachable), sampleRow(2, unreachable)];
-    members.value = { rows: answers, leader: null, clusters: null, list: null, isProxied: false };
+    members.value = sampleMembers(answers, { leader: null });
     await flushPromises();
     expect(view.text()).toContain('knows of no leader');
     status.value = { ...noNews, phase: { kind: 'live' }, count: 2, keepAlives: [] };

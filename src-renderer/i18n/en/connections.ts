@@ -177,7 +177,6 @@ export default {
     deadText: 'Retrying automatically. Reason per endpoint:',
     retry: 'Retry now',
     ring: 'Members of {name}',
-    leads: '{leader} leads (term {term})',
     stranger: 'The members name {id} as their leader, and no member of this cluster is known by that ID',
     vacant: {
       none: 'The members that answer know of no leader',

@@ -89,7 +89,6 @@ export default {
     'too-large': 'it is far too large',
     count: 'its count is impossible',
     order: 'its keys are not in order',
-    revision: 'a revision in it is impossible',
     'other-cluster': 'it comes from another cluster',
     more: 'what it says about further keys is impossible',
     empty: 'there is nothing in it',

@@ -135,8 +135,6 @@ export const damages = [
   'too-large',
   'count',
   'order',
-  /** A key has a revision or a version that is negative or far too large. */
-  'revision',
   /** A watch got a response from another cluster. */
   'other-cluster',
   /** It promises more keys, but the listing does not advance. */

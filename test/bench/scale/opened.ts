@@ -1,7 +1,6 @@
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { follow } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
-import { limitHeapGrowth } from '../../../src-main/base/memory/heap';
 import type { EtcdClient } from '../../../src-main/etcd/links/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
@@ -17,7 +16,6 @@ export const text = (string: string): Uint8Array => new TextEncoder().encode(str
 /** Opens a keyspace and its tree as the engine does for a window, and reads the rows in sight after each change. */
 export function openKeys(client: EtcdClient) {
   const parts = new DisposableStore();
-  parts.add(limitHeapGrowth());
   const keyspace = parts.add(new Keyspace(etcdSource(client, silentLog), silentLog));
   const expanded = ['/', '/registry/', '/registry/services/'].map(text);
   const tree = parts.add(

@@ -5,12 +5,18 @@ import type { MembersState } from '@shared/contract/members';
 import { runCommand } from '../../../actions/commands';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import type { useMembers } from '../../../members/members';
-import { viewNodes } from '../../../members/nodes';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import type { copyText } from '../../../ui/clipboard';
 import MemberTable from './MemberTable.vue';
-import { sampleCluster, sampleMembers, sampleRow, sampleStatus, unreachable } from '../../../members/sample';
+import {
+  sampleCluster,
+  sampleMembers,
+  sampleRow,
+  sampleStatus,
+  unreachable,
+  sampleViews,
+} from '../../../members/sample';
 
 const members: StorePart<typeof useMembers, 'state' | 'refresh'> = { state: null, refresh: vi.fn() };
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
@@ -25,7 +31,7 @@ beforeEach(() => setActivePinia(createPinia()));
 
 function table(state: MembersState | null) {
   return mount(MemberTable, {
-    props: { state, views: state ? viewNodes(sampleCluster(), state) : [] },
+    props: { state, views: state ? sampleViews(sampleCluster(), state) : [] },
     global: {
       stubs: { UiMenu: true },
     },

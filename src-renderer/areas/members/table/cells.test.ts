@@ -46,7 +46,7 @@ describe('the cells of a member', () => {
 
   it('say that a member was removed, and do not ask whether it runs', () => {
     const row = sampleRow(0, { ...unreachable, isUnlisted: true });
-    const [view = null] = viewRemoteMembers({ ...sampleMembers(), rows: [row] });
+    const [view = null] = viewRemoteMembers(sampleMembers([row]));
     expect(shown('errors', row, view)).toContain('It was removed');
     expect(cellOf('health', { row, view })).toMatchObject({ exact: shown('errors', row, view) });
   });
