@@ -14,7 +14,7 @@ const alias = { '@shared': resolve('src-shared') };
  * and of the headless host itself. They run in the headless host.
  */
 const PAGE_ALONE = [
-  'test/e2e/names.test.ts',
+  'test/e2e/accessible.long.test.ts',
   'test/e2e/drills/audience.test.ts',
   'test/e2e/bad-input.test.ts',
   'test/e2e/long-lines.test.ts',

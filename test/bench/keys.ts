@@ -13,7 +13,7 @@ const BATCH = 5000;
 /** Large transactions, and room for ten million keys. */
 export const FAST_FLAGS = [`--max-txn-ops=${BATCH}`, `--quota-backend-bytes=${8 * 2 ** 30}`];
 
-/** Keys of 45 bytes in 1,000 folders, as design.md specifies. */
+/** Keys of 45 bytes in 1,000 folders. */
 export function benchKey(n: number): Uint8Array {
   const folder = String(n % 1000).padStart(4, '0');
   return new TextEncoder().encode(`/registry/services/${folder}/instances/${String(n).padStart(10, '0')}`);

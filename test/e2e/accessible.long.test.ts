@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type App, launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
+import { dialogScreens } from '../support/dialog-screens';
 import { drillScreens } from '../support/drill-screens';
 import { firstEtcd } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
@@ -11,6 +12,7 @@ import { contentsScreens } from '../support/keys/contents-screens';
 import { groupingScreens } from '../support/keys/grouping-screens';
 import { valueScreens } from '../support/keys/value-screens';
 import { largeClusterScreens } from '../support/large-cluster-screens';
+import { namelessIn } from '../support/nameless';
 import { patternScreens } from '../support/patterns/screens';
 import { screens } from '../support/screens';
 import { until } from '../support/until';
@@ -28,14 +30,11 @@ const colours: axe.RunOptions = {
   runOnly: { type: 'rule', values: ['color-contrast', 'link-in-text-block'] },
 };
 
-/** A theme changes only colours, and both hosts show the same page. So each host checks everything in one theme. */
-const checks = {
-  serve: [
-    { theme: 'light', rules: everything },
-    { theme: 'dark', rules: colours },
-  ],
-  desktop: [{ theme: 'dark', rules: everything }],
-} as const;
+/** A theme changes only colours, so everything else is checked once. */
+const checks = [
+  { theme: 'light', rules: everything },
+  { theme: 'dark', rules: colours },
+] as const;
 
 /** What breaks a rule in the page as it is now: the rule, the element, and why. */
 async function violations(page: Page, rules: axe.RunOptions): Promise<readonly string[]> {
@@ -100,6 +99,7 @@ describe('a user of assistive technology', () => {
   // Each screen is reached from the one before.
   it.each([
     ...screens,
+    ...dialogScreens,
     ...patternScreens,
     ...contentsScreens,
     ...groupingScreens,
@@ -109,7 +109,8 @@ describe('a user of assistive technology', () => {
   ])('can use the screen "$name"', async ({ show }) => {
     const { page } = app;
     await show({ page, etcdctl });
-    for (const { theme, rules } of checks[app.host]) {
+    expect(await namelessIn(page)).toEqual([]);
+    for (const { theme, rules } of checks) {
       await showTheme(page, theme);
       expect(await lastingViolations(page, rules), theme).toEqual([]);
     }
