@@ -53,6 +53,7 @@ async function main(parts: DisposableStore, signal: AbortSignal): Promise<number
   for (const file of [values.html, values.record])
     if (file && !(await isWritable(file))) throw new Error(texts.drill.notWritable(file));
   const ground = await temporaryGround(parts, values.etcd);
+  await ground.toolchain.looked;
   signal.throwIfAborted();
   const drill = parts.add(
     new Drill({ script, nodes, etcdPath: etcdOf(ground, values.etcd), isStepwise: false }, ground),

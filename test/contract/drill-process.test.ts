@@ -112,9 +112,9 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     },
   );
 
-  it('finds the etcd in the settings', async () => {
+  it('finds the etcd in the settings, even one that is slow to start', async () => {
     const etcdPath = join(home.folder, 'etcd');
-    writeFileSync(etcdPath, '#!/bin/sh\necho "etcd Version: 3.6.99"\n', { mode: 0o755 });
+    writeFileSync(etcdPath, '#!/bin/sh\nsleep 1\necho "etcd Version: 3.6.99"\n', { mode: 0o755 });
     mkdirSync(home.data, { recursive: true });
     writeFileSync(join(home.data, 'settings.json'), JSON.stringify({ etcdPath }));
     const { stderr } = await drill('kill-leader', '--etcd', '2.3').ended;
