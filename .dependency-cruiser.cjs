@@ -103,13 +103,14 @@ module.exports = {
       to: { path: '^src-main/', pathNot: '^src-main/(etcd|base)/' },
     },
     {
-      name: 'grpc-in-links-only',
+      name: 'grpc-in-client-only',
       comment:
         'What dials an endpoint and sends its calls stands in one place, with the guard on writes. grpc-patches.ts has all patches of the library, and failures.ts reads its codes.',
       severity: 'error',
       from: {
         path: '^src-',
-        pathNot: '^src-main/etcd/(links/(wire|detour|grpc-patches)\\.ts|failures(\\.test)?\\.ts)$',
+        pathNot:
+          '^src-main/etcd/(client/(grpc-connection|detour|grpc-patches)\\.ts|failures(\\.test)?\\.ts)$',
       },
       to: { path: npm('@grpc/grpc-js'), dependencyTypesNot: ['type-only'] },
     },

@@ -52,7 +52,7 @@ export default defineConfig({
           search: resolve('src-main/keys/search/thread.ts'),
           workload: resolve('src-main/workload/thread.ts'),
           values: resolve('src-main/values/thread.ts'),
-          apart: resolve('src-main/base/programs/thread-process.ts'),
+          'isolated-worker': resolve('src-main/base/programs/isolated-worker-process.ts'),
           playground: resolve('src-main/patterns/client/process.ts'),
           schema: resolve('src-main/patterns/config/process.ts'),
         },

@@ -8,7 +8,7 @@ const FOLDER = 'resources/icons';
 const PAGE = 'src-renderer/public';
 const SIZES = [16, 24, 32, 48, 64, 128, 256, 512, 1024];
 /** The largest that an .ico can hold. */
-const LARGEST_ICO = 256;
+const MAX_ICO_SIZE = 256;
 /** The types of an .icns by their size in px; those of one size are for screens with one and with two px per point. */
 const ICNS = [
   ['icp4', 16],
@@ -76,7 +76,7 @@ mkdirSync(FOLDER, { recursive: true });
 const drawn = [];
 for (const size of SIZES) drawn.push({ size, png: await draw(size) });
 for (const { size, png } of drawn) writeFileSync(`${FOLDER}/${size}.png`, png);
-writeFileSync(`${FOLDER}/quorate.ico`, ico(drawn.filter(({ size }) => size <= LARGEST_ICO)));
+writeFileSync(`${FOLDER}/quorate.ico`, ico(drawn.filter(({ size }) => size <= MAX_ICO_SIZE)));
 const mac = [];
 for (const [type, size] of ICNS)
   mac.push({ type, png: await draw(size, { margin: Math.round(size * MAC_MARGIN) }) });

@@ -56,8 +56,8 @@ export const ${name} = {
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 
-/** Hands in the area. Name here what it needs of the ground. */
-export function ${name}Area(_ground: object, os: Implementer['${name}']) {
+/** Registers the area. List here the services that it needs. */
+export function ${name}Area(_services: object, os: Implementer['${name}']) {
   const state = new LiveValue({ since: new Date().toISOString() });
   const router = { watch: os.watch.handler(({ signal }) => serveLive(state, signal)) };
   return { router };

@@ -3,7 +3,7 @@ import { appArea } from './app/area';
 import { connectionsArea } from './connections/area';
 import { drillsArea } from './drills/area';
 import { etcdctlArea } from './etcdctl/area';
-import type { Ground } from './ground';
+import type { EngineServices } from './services';
 import { jobsArea } from './jobs/area';
 import { keysArea } from './keys/area';
 import { leasesArea } from './leases/area';
@@ -21,7 +21,7 @@ import { watchArea } from './watch/area';
 import { workloadArea } from './workload/area';
 import { timelineArea } from './timeline/area';
 
-/** Every area, by its name in the contract. The engine needs no more than this line to know an area. */
+/** Every area, by its name in the contract. One line here registers an area with the engine. */
 const areas = {
   app: appArea,
   settings: settingsArea,
@@ -42,7 +42,7 @@ const areas = {
   drills: drillsArea,
   // Opened last and so disposed of first, because jobs use the other areas.
   jobs: jobsArea,
-} satisfies { readonly [Name in AreaName]: OpenArea<Ground, Name> };
+} satisfies { readonly [Name in AreaName]: OpenArea<EngineServices, Name> };
 
 type Routers = { readonly [Name in AreaName]: Awaited<ReturnType<(typeof areas)[Name]>>['router'] };
 
@@ -61,14 +61,14 @@ export type ServedRouter = Partial<EngineRouter>;
  * is disposed of even when a later area fails to open.
  */
 export async function openAreas(
-  ground: Ground,
+  services: EngineServices,
   opened: (area: Area<unknown>) => void,
 ): Promise<EngineRouter> {
-  const os = implementer(ground.log);
+  const os = implementer(services.log);
   const routers: Partial<Record<AreaName, unknown>> = {};
   for (const name of Object.keys(areas) as AreaName[]) {
-    const open = areas[name] as OpenArea<Ground, AreaName>;
-    const area = await open(ground, os[name]);
+    const open = areas[name] as OpenArea<EngineServices, AreaName>;
+    const area = await open(services, os[name]);
     opened(area);
     routers[name] = area.router;
   }

@@ -3,29 +3,29 @@ import { isRunning } from '@shared/local/running';
 import { stillLinked } from '@shared/local/still-linked';
 import { type EngineRouter, openAreas } from './areas';
 import { errorText } from './base/failure';
-import type { Risk } from './base/host';
+import type { Risk } from './base/host/capabilities';
 import { type Disposable, DisposableStore } from './base/lifecycle';
 import type { Log } from './base/log';
-import { type Ground, type GroundOptions, openGround } from './ground';
+import { type EngineServices, type ServicesOptions, openServices } from './services';
 import type { Area } from './rpc/area';
 
-export type EngineOptions = GroundOptions;
+export type EngineOptions = ServicesOptions;
 
-/** The names of the clusters of which a node runs. */
+/** The names of the clusters that have a running node. */
 export interface RunningClusters {
-  /** They are stopped when the engine is disposed of. */
+  /** Clusters that stop when the engine is disposed of. */
   readonly ending: readonly string[];
-  /** They keep running. */
+  /** Clusters that keep running. */
   readonly staying: readonly string[];
-  /** Those of `staying` with a node that needs a restart for that. */
+  /** The `staying` clusters that must restart a node to keep running. */
   readonly restarting: readonly string[];
 }
 
 export interface Engine extends Disposable {
   readonly router: EngineRouter;
-  /** What disposing of it stops, and what it leaves running. */
+  /** Which clusters `dispose` would stop, and which it would leave running. */
   running(): RunningClusters;
-  /** What disposing of it would cost now. */
+  /** What `dispose` would interrupt or lose right now. */
   risks(): Promise<Risk[]>;
   /**
    * Stops the clusters that are not set to keep running, and disposes of everything else. Takes 5 s at most,
@@ -44,18 +44,18 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
   const { log } = options;
   const parts = new DisposableStore();
   try {
-    const ground = await openGround(options, parts);
+    const services = await openServices(options, parts);
     const areas: Area<unknown>[] = [];
-    const router = await openAreas(ground, (area) => {
+    const router = await openAreas(services, (area) => {
       areas.push(area);
       parts.defer(() => area.dispose?.());
     });
-    retainWithConnections(ground, areas, parts);
-    log.info('the engine started', { ...ground.info, pid: process.pid });
+    retainWithConnections(services, areas, parts);
+    log.info('the engine started', { ...services.info, pid: process.pid });
     return {
       router,
       running: () => {
-        const { ending, state } = ground.clusters;
+        const { ending, state } = services.clusters;
         const staying = state.value.clusters.filter((each) => isRunning(each) && !ending.includes(each));
         const restarting = staying.filter((each) => stillLinked(each).length > 0);
         return { ending: namesOf(ending), staying: namesOf(staying), restarting: namesOf(restarting) };
@@ -64,9 +64,9 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
         (await Promise.all(areas.map(async (area) => area.risk?.()))).flatMap((risk) => risk ?? []),
       dispose: () => {
         // Jobs are cancelled before their clusters and clients go, which would make them fail.
-        void ground.jobs.dispose();
+        void services.jobs.dispose();
         // Nodes get the full time limit; a shell that won't exit must not use it up. `parts` reports how they ended.
-        ground.clusters.close().catch(() => undefined);
+        services.clusters.close().catch(() => undefined);
         return disposeWithin(DISPOSE_LIMIT_MS, parts.dispose(), log);
       },
     };
@@ -78,7 +78,7 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
 
 /** Makes areas dispose of what belongs to a connection as soon as the connection is gone. */
 function retainWithConnections(
-  { connections, clusters, remotes, log }: Ground,
+  { connections, clusters, remotes, log }: EngineServices,
   areas: readonly Area<unknown>[],
   parts: DisposableStore,
 ): void {
@@ -93,7 +93,7 @@ function retainWithConnections(
 }
 
 /** Waits for an engine that is still starting, then disposes of it. */
-export function endOf(starting: Promise<Engine>): Disposable {
+export function disposeWhenStarted(starting: Promise<Engine>): Disposable {
   return { dispose: () => starting.then((engine) => engine.dispose()).catch(() => undefined) };
 }
 

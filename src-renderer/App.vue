@@ -14,7 +14,7 @@ import BottomDock from './shell/BottomDock.vue';
 import ErrorBoundary from './shell/ErrorBoundary.vue';
 import HeldWrites from './shell/HeldWrites.vue';
 import { useInterfaceSize } from './shell/look/interface-size';
-import LinkBanner from './shell/LinkBanner.vue';
+import TransportBanner from './shell/TransportBanner.vue';
 import { registerShellCommands } from './shell/shell-commands';
 import { paletteItems, recentCommands, remember } from './shell/palette-items';
 import ShortcutList from './shell/ShortcutList.vue';
@@ -70,7 +70,7 @@ followAddress();
     </a>
     <h1 v-if="isPresenting" class="sr-only">{{ t('members.stage.audience') }}</h1>
     <TopBar v-else :theme="theme" @palette="paletteOpen = true" @theme="toggleTheme" />
-    <LinkBanner />
+    <TransportBanner />
     <HeldWrites />
     <div class="flex min-h-0 flex-1">
       <AreaRail v-if="!isPresenting" />

@@ -4,13 +4,13 @@ import { computed, watchEffect } from 'vue';
 import MembersArea from './areas/members/MembersArea.vue';
 import { useConnection } from './connection/current';
 import { t } from './i18n/text';
-import { engine, link } from './rpc/engine';
+import { engine, transportState } from './rpc/engine';
 import { useLive } from './rpc/live';
 import { useTheme } from './shell/look/theme';
 import UiHint from './ui/overlays/UiHint.vue';
 import UiEmpty from './ui/UiEmpty.vue';
 
-/** The window behind the audience's link: the cluster that is presented, and nothing else. */
+/** The window behind the audience URL: the cluster that is presented, and nothing else. */
 useTheme(() => null);
 const connection = useConnection();
 const { state: stage } = useLive((signal) => engine.app.stage({}, { signal }));
@@ -19,7 +19,8 @@ watchEffect(() => {
 });
 /** Why no cluster is shown. Only the engine's answer tells that none is presented. */
 const words = computed(() => {
-  if (link.value === 'lost') return { title: t('members.stage.lost'), text: t('members.stage.lostText') };
+  if (transportState.value === 'lost')
+    return { title: t('members.stage.lost'), text: t('members.stage.lostText') };
   return stage.value && !stage.value.cluster
     ? { title: t('members.stage.waiting'), text: t('members.stage.waitingText') }
     : { title: t('members.stage.loading') };
@@ -29,7 +30,9 @@ const words = computed(() => {
 <template>
   <main class="h-full">
     <h1 class="sr-only">{{ t('members.stage.audience') }}</h1>
-    <MembersArea v-if="link !== 'lost' && connection.cluster && connection.cluster.id === stage?.cluster" />
+    <MembersArea
+      v-if="transportState !== 'lost' && connection.cluster && connection.cluster.id === stage?.cluster"
+    />
     <UiEmpty v-else :icon="Presentation" v-bind="words" />
     <UiHint />
   </main>

@@ -103,7 +103,7 @@ function escaped(byte: number): string {
 }
 
 /** How many bytes follow a first byte, the bits it holds itself, and the lowest code point that needs that many. */
-function lead(byte: number): readonly [following: number, bits: number, least: number] | null {
+function lead(byte: number): readonly [following: number, bits: number, min: number] | null {
   if (byte >= 0xc2 && byte <= 0xdf) return [1, byte & 0x1f, 0x80];
   if (byte >= 0xe0 && byte <= 0xef) return [2, byte & 0x0f, 0x800];
   if (byte >= 0xf0 && byte <= 0xf4) return [3, byte & 0x07, 0x10000];
@@ -117,14 +117,14 @@ export function readPoint(bytes: Uint8Array, at: number): { point: number | null
   const invalid = { point: null, length: 1 };
   const found = lead(first);
   if (!found) return invalid;
-  const [following, bits, least] = found;
+  const [following, bits, min] = found;
   let point = bits;
   for (let next = at + 1; next <= at + following; next++) {
     const byte = bytes[next] ?? 0;
     if ((byte & 0xc0) !== 0x80) return invalid;
     point = (point << 6) | (byte & 0x3f);
   }
-  const isScalar = point >= least && point <= 0x10ffff && (point < 0xd800 || point > 0xdfff);
+  const isScalar = point >= min && point <= 0x10ffff && (point < 0xd800 || point > 0xdfff);
   return isScalar ? { point, length: following + 1 } : invalid;
 }
 

@@ -9,11 +9,11 @@ export const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 export const LONG_MESSAGE_BYTES = 16 * 1024;
 
 /** How long a ping may wait behind long messages. Milliseconds. */
-export const MOST_TRAVEL_MS = 180_000;
+export const MAX_TRAVEL_MS = 180_000;
 
 /** How long that many bytes take at 10 kB a second. Milliseconds. */
 export function travelMs(bytes: number): number {
-  return Math.min(bytes / 10, MOST_TRAVEL_MS);
+  return Math.min(bytes / 10, MAX_TRAVEL_MS);
 }
 
 /** Says how long the next message is. To the RPC library it is the abort of a call that does not exist. */

@@ -65,17 +65,17 @@ const TALL = /(\p{M}{10})\p{M}+/gu;
  * Characters beyond ASCII that are drawn of one text; the longest key has fewer. A browser lays out the whole text, and takes more
  * than a second for 20,000 changes of direction.
  */
-const MOST_SLOW = 3000;
+const MAX_SLOW = 3000;
 /** After one such character, each number is a change of direction, so it counts too. */
 const RIGHT_TO_LEFT =
   /[\u0590-\u08ff\p{Bidi_Control}\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** The text, or its beginning and an ellipsis when all of it would be slow to draw. */
 export function quickToDraw(text: string): string {
-  if (text.length <= MOST_SLOW) return text;
+  if (text.length <= MAX_SLOW) return text;
   let count = 0;
   const slow = RIGHT_TO_LEFT.test(text) ? /\P{ASCII}|\d+/gu : /\P{ASCII}/gu;
-  for (const { index } of text.matchAll(slow)) if (++count > MOST_SLOW) return `${text.slice(0, index)}…`;
+  for (const { index } of text.matchAll(slow)) if (++count > MAX_SLOW) return `${text.slice(0, index)}…`;
   return text;
 }
 

@@ -1,7 +1,7 @@
 import type { AppInfo } from '@shared/contract/app';
 import { Failure } from '../base/failure';
 import { folderProblem } from '../base/files/own-folder';
-import type { HostCapabilities } from '../base/host';
+import type { HostCapabilities } from '../base/host/capabilities';
 import { LiveValue } from '../base/live';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
@@ -23,7 +23,7 @@ export function appArea(
     })),
     stage: os.stage.handler(({ signal }) => serveLive(stage, signal)),
     present: os.present.handler(({ input }) => void (stage.value = input)),
-    audienceLink: os.audienceLink.handler(({ context }) => context.audienceLink ?? null),
+    audienceUrl: os.audienceUrl.handler(({ context }) => context.audienceUrl ?? null),
     pickFile: os.pickFile.handler(async ({ input }) => {
       if (!host.pickFile)
         throw new Failure('UNSUPPORTED_HERE', { action: 'choose-file', platform: host.kind });

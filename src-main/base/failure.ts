@@ -1,6 +1,6 @@
 import type { FailureCode, FailureData, FailureValue, SingleFailure } from '@shared/contract/base/failures';
 
-/** An expected failure, with its code of the contract. Anything else that is thrown is a bug. */
+/** An expected failure, with one of the contract's error codes. Anything else that is thrown is a bug. */
 export class Failure<C extends FailureCode = FailureCode> extends Error {
   override readonly name = 'Failure';
 
@@ -10,7 +10,7 @@ export class Failure<C extends FailureCode = FailureCode> extends Error {
     options?: ErrorOptions,
   ) {
     super(`${code} ${JSON.stringify(data)}`, options);
-    // Until a stack is read, V8 keeps the objects of its frames, and with them an answer of any size.
+    // Reading the stack frees its frames. Until then V8 keeps their objects, which can include a large answer.
     for (const error of [this, options?.cause]) if (error instanceof Error) Reflect.get(error, 'stack');
   }
 
@@ -38,14 +38,14 @@ export function systemErrorCode(error: unknown): string | null {
 export function causeText(failure: Error): string | null {
   const causes: string[] = [];
   let cause: unknown = failure.cause;
-  while (cause !== undefined && causes.length < MOST_CAUSES) {
+  while (cause !== undefined && causes.length < MAX_CAUSES) {
     causes.push(cause instanceof Failure ? cause.value.code : errorText(cause));
     cause = cause instanceof Error ? cause.cause : undefined;
   }
   return causes.length === 0 ? null : causes.join(' < ');
 }
 
-const MOST_CAUSES = 5;
+const MAX_CAUSES = 5;
 
 /** The text of anything that was thrown. */
 export function errorText(error: unknown): string {
@@ -58,7 +58,7 @@ export function failureOf(error: unknown): FailureValue {
   return { code: 'ETCD_ERROR', data: { endpoint: '', code: 'UNKNOWN', message: errorText(error) } };
 }
 
-/** The failures that a failure is made of, or the failure itself. */
+/** The parts of a compound failure, or the failure itself when it has none. */
 export function partsOf({ value }: Failure): readonly SingleFailure[] {
   const isMadeOfOthers =
     value.code === 'NO_ENDPOINT' || value.code === 'OUTCOME_UNKNOWN' || value.code === 'REPLACED_IN_PART';

@@ -7,12 +7,12 @@ describe('listeners', () => {
     const listeners = new Listeners<[string]>();
     const first = listeners.add((what) => heard.push(`first ${what}`));
     listeners.add((what) => heard.push(`second ${what}`));
-    listeners.tell('a');
+    listeners.emit('a');
     void first.dispose();
-    listeners.tell('b');
+    listeners.emit('b');
     expect(heard).toEqual(['first a', 'second a', 'second b']);
     listeners.clear();
-    listeners.tell('c');
+    listeners.emit('c');
     expect(heard).toHaveLength(3);
     expect(listeners.size).toBe(0);
   });
@@ -23,10 +23,10 @@ describe('listeners', () => {
     const listeners = new Listeners();
     const first = listeners.add(listen);
     listeners.add(listen);
-    listeners.tell();
+    listeners.emit();
     void first.dispose();
     void first.dispose();
-    listeners.tell();
+    listeners.emit();
     expect(heard).toBe(3);
   });
 
@@ -36,8 +36,8 @@ describe('listeners', () => {
     listeners.add((what) => {
       if (what === 'a') listeners.add((later) => heard.push(later));
     });
-    listeners.tell('a');
-    listeners.tell('b');
+    listeners.emit('a');
+    listeners.emit('b');
     expect(heard).toEqual(['b']);
   });
 });

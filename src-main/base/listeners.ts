@@ -2,16 +2,16 @@ import type { Disposable } from './lifecycle';
 import { toDisposable } from './lifecycle';
 
 /** A set of listeners for one event. Calling them is cheap; adding or removing one copies the list. */
-export class Listeners<Told extends readonly unknown[] = []> {
-  #all: readonly ((...told: Told) => void)[] = [];
+export class Listeners<Args extends readonly unknown[] = []> {
+  #all: readonly ((...args: Args) => void)[] = [];
 
   get size(): number {
     return this.#all.length;
   }
 
   /** Adds a listener until the result is disposed of. A function that is added twice is called twice. */
-  add(listener: (...told: Told) => void): Disposable {
-    const own = (...told: Told) => listener(...told);
+  add(listener: (...args: Args) => void): Disposable {
+    const own = (...args: Args) => listener(...args);
     this.#all = [...this.#all, own];
     return toDisposable(() => void (this.#all = this.#all.filter((each) => each !== own)));
   }
@@ -20,8 +20,8 @@ export class Listeners<Told extends readonly unknown[] = []> {
    * Calls each listener in the order they were added, before it returns. A listener added or removed meanwhile
    * counts from the next call.
    */
-  tell(...told: Told): void {
-    for (const listener of this.#all) listener(...told);
+  emit(...args: Args): void {
+    for (const listener of this.#all) listener(...args);
   }
 
   /** Removes all listeners. */

@@ -1,4 +1,4 @@
-import { Allowance } from './allowance';
+import { RateLimiter } from './rate-limiter';
 import type { Disposable } from './lifecycle';
 import { Listeners } from './listeners';
 
@@ -25,7 +25,7 @@ export class LiveValue<T> implements Live<T> {
   set value(value: T) {
     if (Object.is(value, this.#value)) return;
     this.#value = value;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 
   onChange(listener: () => void): Disposable {
@@ -48,12 +48,9 @@ export function derived<S, T>(source: Live<S>, compute: (value: S) => T): Live<T
  * seconds. More would be invisible, and each costs engine and window time.
  */
 export const SIGNAL_INTERVAL_MS = 50;
-/** What those two seconds allow beyond the lower rate. */
+/** The extra updates that those first two seconds allow. */
 const LASTING_BURST = 20;
-/**
- * A change in a few quick steps, such as the members' answers to an election, is shown without delays between the
- * steps.
- */
+/** This many updates in a row are sent without delay, such as the members' answers to an election. */
 const BURST = 5;
 
 /**
@@ -66,8 +63,8 @@ export async function* follow<T>(
   signal: AbortSignal,
   intervalMs = SIGNAL_INTERVAL_MS,
 ): AsyncGenerator<T, void, void> {
-  const quick = new Allowance(BURST, intervalMs);
-  const lasting = new Allowance(LASTING_BURST, 2 * intervalMs);
+  const quick = new RateLimiter(BURST, intervalMs);
+  const lasting = new RateLimiter(LASTING_BURST, 2 * intervalMs);
   let changed = true;
   let wake: (() => void) | null = null;
   const rouse = () => {
@@ -128,8 +125,8 @@ export function aborted(signal: AbortSignal): Promise<void> {
   });
 }
 
-/** Resolves when the promise has settled either way, or the wait is over. */
-export async function soon(promise: Promise<unknown>, waitMs: number): Promise<void> {
+/** Resolves when the promise settles or after `waitMs`, whichever comes first. Never rejects. */
+export async function waitAtMost(promise: Promise<unknown>, waitMs: number): Promise<void> {
   const late = new AbortController();
   const settled = promise.then(
     () => late.abort(),

@@ -1,4 +1,4 @@
-import { Allowance } from './allowance';
+import { RateLimiter } from './rate-limiter';
 
 export type LogFields = Readonly<Record<string, unknown>>;
 
@@ -19,11 +19,11 @@ const [REPEATS, REPEAT_EVERY_MS] = [100, 60_000];
  * Leaves out a message that keeps coming, such as that of a retry, so that it does not push all others out of a bounded log.
  * Its next entry says in `leftOut` how often it was left out. `clock` is monotonic, in milliseconds.
  */
-export function withoutFloods(log: Log, clock = () => performance.now()): Log {
-  const messages = new Map<string, { readonly allowance: Allowance; restsUntil: number; leftOut: number }>();
+export function withRateLimit(log: Log, clock = () => performance.now()): Log {
+  const messages = new Map<string, { readonly limiter: RateLimiter; restsUntil: number; leftOut: number }>();
   const write = (level: keyof Log) => (message: string, fields?: LogFields) => {
     const seen = messages.get(message) ?? {
-      allowance: new Allowance(REPEATS, REPEAT_EVERY_MS, clock),
+      limiter: new RateLimiter(REPEATS, REPEAT_EVERY_MS, clock),
       restsUntil: 0,
       leftOut: 0,
     };
@@ -33,7 +33,7 @@ export function withoutFloods(log: Log, clock = () => performance.now()): Log {
       return;
     }
     log[level](message, seen.leftOut > 0 ? { ...fields, leftOut: seen.leftOut } : fields);
-    seen.restsUntil = clock() + seen.allowance.spend();
+    seen.restsUntil = clock() + seen.limiter.spend();
     seen.leftOut = 0;
   };
   return { info: write('info'), warn: write('warn'), error: write('error') };

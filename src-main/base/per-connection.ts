@@ -1,21 +1,21 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from './lifecycle';
-import { type Lent, Shared } from './shared';
+import { type Held, RefCounted } from './ref-counted';
 
 /** One item for each connection, shared by all who use it and disposed of with its connection. */
 export class PerConnection<T extends Disposable> implements Disposable {
   readonly #make: (connection: ConnectionRef) => T;
   readonly #lingerMs: number;
-  readonly #kept = new Map<string, { readonly connection: ConnectionRef; readonly shared: Shared<T> }>();
+  readonly #kept = new Map<string, { readonly connection: ConnectionRef; readonly shared: RefCounted<T> }>();
 
-  /** `make` may throw, for example NOT_FOUND. For `lingerMs` see `Shared`. */
+  /** `make` may throw, for example NOT_FOUND. For `lingerMs` see `RefCounted`. */
   constructor(make: (connection: ConnectionRef) => T, lingerMs: number) {
     this.#make = make;
     this.#lingerMs = lingerMs;
   }
 
   /** Throws what `make` throws. */
-  hold(connection: ConnectionRef): Lent<T> {
+  hold(connection: ConnectionRef): Held<T> {
     return this.#of(connection).hold();
   }
 
@@ -36,11 +36,11 @@ export class PerConnection<T extends Disposable> implements Disposable {
     return this.retain(() => false);
   }
 
-  #of(connection: ConnectionRef): Shared<T> {
+  #of(connection: ConnectionRef): RefCounted<T> {
     const name = JSON.stringify(connection);
     const kept = this.#kept.get(name) ?? {
       connection,
-      shared: new Shared(() => this.#make(connection), this.#lingerMs),
+      shared: new RefCounted(() => this.#make(connection), this.#lingerMs),
     };
     this.#kept.set(name, kept);
     return kept.shared;

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../base/log';
-import { EtcdClient } from '../etcd/links/client';
+import { EtcdClient } from '../etcd/client/client';
 import { Connections } from './connections';
 
 const [down, running] = ['http://127.0.0.1:1', 'http://127.0.0.1:2'];

@@ -1,8 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { HeldWrites } from '@shared/contract/members';
 import { type Live, LiveValue } from '../base/live';
-import type { EtcdClient } from '../etcd/links/client';
-import type { Access } from '../etcd/links/credentials';
+import type { EtcdClient } from '../etcd/client/client';
+import type { Access } from '../etcd/client/credentials';
 import type { MembersSource } from '../members/source';
 import type { RemoteConnections } from './remotes';
 import type { ConnectionShell } from './remote-shell';

@@ -4,20 +4,20 @@ import { causeText, isFailure } from '../base/failure';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { fromOwnStore } from '../etcd/calls/kv';
-import { EtcdChannel } from '../etcd/links/channel';
-import type { Credentials } from '../etcd/links/credentials';
+import { EtcdChannel } from '../etcd/client/channel';
+import type { Credentials } from '../etcd/client/credentials';
 import type { Security } from '../etcd/tls/security';
 import { asFailure } from '../etcd/failures';
 import { Cluster } from '../etcd/gen/cluster_pb';
 import { KV } from '../etcd/gen/kv_pb';
 import { hexId } from '../etcd/ids';
-import { shown } from '../base/large-parts';
+import { truncated } from '../base/bytes/truncate';
 import { status } from '../etcd/calls/maintenance';
 
 type Outcome = EndpointReport['outcome'];
 
 /** The shortest deadline of a call, and the time that a call gets on top of its round trips. Milliseconds. */
-const [LEAST_MS, SPARE_MS] = [5000, 1000];
+const [MIN_MS, SPARE_MS] = [5000, 1000];
 
 /**
  * Tests all endpoints at once, each by itself, the way a connection would use them. Reports each result as it
@@ -60,7 +60,7 @@ export class EndpointTest implements Disposable {
 }
 
 async function ask(channel: EtcdChannel, log: Log): Promise<Outcome> {
-  const limit = () => ({ deadlineMs: Math.max(LEAST_MS, Math.ceil(channel.patience.answerMs(SPARE_MS))) });
+  const limit = () => ({ deadlineMs: Math.max(MIN_MS, Math.ceil(channel.timeouts.answerMs(SPARE_MS))) });
   try {
     const told = await unlessDenied(status(channel, { ...limit(), signInNeedsLeader: true }));
     await unlessDenied(readNothing(channel, limit()));
@@ -68,10 +68,10 @@ async function ask(channel: EtcdChannel, log: Log): Promise<Outcome> {
     const { header, members } = await channel.unary(Cluster.method.memberList, {}, limit());
     const roundTripMs = performance.now() - startedAt;
     const memberId = header?.memberId ?? 0n;
-    const name = shown(members.find(({ ID }) => ID === memberId)?.name ?? '');
+    const name = truncated(members.find(({ ID }) => ID === memberId)?.name ?? '');
     return {
       kind: 'ok',
-      version: told && shown(told.version),
+      version: told && truncated(told.version),
       clusterId: hexId(header?.clusterId ?? 0n),
       memberId: hexId(memberId),
       // A member that was just added has no name yet.

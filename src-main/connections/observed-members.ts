@@ -2,8 +2,8 @@ import type { MembersState } from '@shared/contract/members';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
-import { Shared } from '../base/shared';
-import type { Credentials } from '../etcd/links/credentials';
+import { RefCounted } from '../base/ref-counted';
+import type { Credentials } from '../etcd/client/credentials';
 import { MemberObserver, UNOBSERVED } from '../members/observer';
 
 export interface ObservedMembersOptions {
@@ -25,7 +25,7 @@ export class ObservedMembers implements Disposable {
   readonly state: Live<MembersState>;
   #options: ObservedMembersOptions;
   readonly #state = new LiveValue(UNOBSERVED);
-  readonly #observer = new Shared(() => this.#observe(), LINGER_MS);
+  readonly #observer = new RefCounted(() => this.#observe(), LINGER_MS);
 
   constructor(options: ObservedMembersOptions) {
     this.#options = options;

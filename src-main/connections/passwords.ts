@@ -1,5 +1,5 @@
 import { errorText, Failure } from '../base/failure';
-import type { Secrets } from '../base/host';
+import type { Secrets } from '../base/host/capabilities';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 

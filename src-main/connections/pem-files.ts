@@ -4,12 +4,12 @@ import { basename, dirname, join } from 'node:path';
 import type { PemPart } from '@shared/contract/connections';
 import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
-import { refuseForeign } from '../base/files/own-folder';
+import { assertFolderIsOurs } from '../base/files/own-folder';
 import { readRegularSync } from '../base/files/regular-file';
 import type { ConnectionRecord } from './records';
 
 /**
- * The PEM files that a window handed in. A page does not learn where a dropped file is, so a copy is kept, readable by
+ * The PEM files that a window uploaded. A page does not learn where a dropped file is, so a copy is kept, readable by
  * the user only.
  */
 export class PemFiles {
@@ -26,7 +26,7 @@ export class PemFiles {
   keep(name: string, text: string): string {
     const path = join(this.#folder, `${digestOf(text)}-${plainName(name)}`);
     try {
-      refuseForeign(path);
+      assertFolderIsOurs(path);
       mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
       writeAtomically(path, text);
     } catch (error) {
@@ -47,7 +47,7 @@ export class PemFiles {
 
   /** Removes the copies that no connection uses, and no other files. What cannot be removed stays. */
   prune(used: ReadonlySet<string>): void {
-    refuseForeign(this.#folder);
+    assertFolderIsOurs(this.#folder);
     // Connections that were set aside may be repaired.
     if (namesIn(dirname(this.#folder)).some((name) => name.startsWith('connections.broken-'))) return;
     // By name, because the data folder may have had another path.

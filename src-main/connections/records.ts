@@ -10,7 +10,7 @@ const connectionRecord = v.object({
 });
 export type ConnectionRecord = v.InferOutput<typeof connectionRecord>;
 
-export interface KeptConnections {
+export interface StoredConnections {
   readonly connections: readonly ConnectionRecord[];
 }
 
@@ -40,7 +40,7 @@ const recordV1 = v.object({
 });
 
 /** `connections.json`. To change it, see `FileFormat`. */
-export const connectionsFormat: FileFormat<KeptConnections> = FileFormat.first(
+export const connectionsFormat: FileFormat<StoredConnections> = FileFormat.first(
   v.object({ connections: v.array(recordV1) }),
 ).next(v.object({ connections: v.array(connectionRecord) }), ({ connections }) => ({
   connections: connections.map(({ colour, ...rest }) => ({

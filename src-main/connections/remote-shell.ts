@@ -4,8 +4,8 @@ import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
-import { Patience } from '../etcd/patience';
-import type { ClusterGroup } from '../etcd/sights';
+import { AdaptiveTimeouts } from '../etcd/adaptive-timeouts';
+import type { ClusterGroup } from '../etcd/cluster-identity';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
 import type { ConnectionRecord } from './records';
 
@@ -97,7 +97,9 @@ function timeoutFor(roundTripMs: number, rows: readonly MemberRow[]): Pick<Conne
   const measured = rows.flatMap((row) => row.roundTripMs ?? []);
   const isFast = measured.length > 0 && Math.max(...measured) < SLOW_MS;
   if (isFast && roundTripMs <= ROUND_TRIP_MS.usual) return {};
-  return { timeoutMs: Math.ceil(new Patience(Math.max(roundTripMs, ...measured)).answerMs(COMMAND_MS)) };
+  return {
+    timeoutMs: Math.ceil(new AdaptiveTimeouts(Math.max(roundTripMs, ...measured)).answerMs(COMMAND_MS)),
+  };
 }
 
 /** A socket that does not exist, which etcdctl names in its error. */
@@ -115,8 +117,8 @@ export interface ConnectionNow {
 }
 
 /**
- * Lets a shell that began with the record `before` follow its connection. Its etcdctl asks nobody while its endpoints lead to
- * different clusters. The choice of one does not end that, because the shell keeps its endpoints.
+ * Lets a shell that began with the record `before` follow its connection. Its etcdctl is blocked while its endpoints
+ * lead to different clusters. Choosing one cluster does not unblock it, because the shell keeps its endpoints.
  */
 export function following(
   shell: ConnectionShell,

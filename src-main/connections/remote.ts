@@ -4,10 +4,10 @@ import { isFailure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
-import { EtcdClient } from '../etcd/links/client';
-import { type Credentials, openCredentials } from '../etcd/links/credentials';
-import { Lineage } from '../etcd/links/lineage';
-import { Traffic } from '../etcd/patience';
+import { EtcdClient } from '../etcd/client/client';
+import { type Credentials, openCredentials } from '../etcd/client/credentials';
+import { Lineage } from '../etcd/client/lineage';
+import { Traffic } from '../etcd/adaptive-timeouts';
 import { onRenewedUser } from '../etcd/tls/renewed-user';
 import { ObservedMembers } from './observed-members';
 import type { ConnectionRecord } from './records';
@@ -111,7 +111,7 @@ export class Remote implements Disposable {
     const isSame = password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record));
     // Only new connections can show that an endpoint no longer leads to several clusters.
     const mayLeadElsewhere =
-      this.#lineage.sights.isMixed || !isDeepStrictEqual(addressOf(before), addressOf(record));
+      this.#lineage.clusterIdentity.isMixed || !isDeepStrictEqual(addressOf(before), addressOf(record));
     if (!isSame || mayLeadElsewhere) this.#reconnect(mayLeadElsewhere);
   }
 

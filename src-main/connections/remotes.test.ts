@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ConnectionDraft } from '@shared/contract/connections';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { Secrets } from '../base/host';
+import type { Secrets } from '../base/host/capabilities';
 import { silentLog } from '../base/log';
 import { RemoteConnections } from './remotes';
 

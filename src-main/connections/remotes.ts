@@ -2,18 +2,18 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { ConnectionDraft, ConnectionsState, KeptPem } from '@shared/contract/connections';
 import { Failure } from '../base/failure';
-import type { Secrets } from '../base/host';
-import { KeptFile } from '../base/files/kept-file';
+import type { Secrets } from '../base/host/capabilities';
+import { StoredFile } from '../base/files/stored-file';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
-import type { EtcdClient } from '../etcd/links/client';
-import { type Access, type Credentials, openCredentials } from '../etcd/links/credentials';
+import type { EtcdClient } from '../etcd/client/client';
+import { type Access, type Credentials, openCredentials } from '../etcd/client/credentials';
 import type { ObservedMembers } from './observed-members';
 import { Passwords } from './passwords';
 import { partsOf, PemFiles } from './pem-files';
 import { withFullPaths } from './paths';
-import { type ConnectionRecord, connectionsFormat, type KeptConnections } from './records';
+import { type ConnectionRecord, connectionsFormat, type StoredConnections } from './records';
 import { Remote, type RemoteOptions } from './remote';
 import type { Etcdctl } from './etcdctl-choice';
 import { clusterVersion, type ConnectionShell, following, remoteShell } from './remote-shell';
@@ -34,7 +34,7 @@ export interface RemoteConnectionsOptions {
  * connections, and none can be saved.
  */
 export class RemoteConnections implements Disposable {
-  readonly #file: KeptFile<KeptConnections>;
+  readonly #file: StoredFile<StoredConnections>;
   readonly #passwords: Passwords;
   readonly #pemFiles: PemFiles;
   readonly #remoteOptions: RemoteOptions;
@@ -46,7 +46,7 @@ export class RemoteConnections implements Disposable {
   constructor({ dataFolder, secrets, intervalMs, etcdctl, log }: RemoteConnectionsOptions) {
     this.#etcdctl = etcdctl;
     const path = join(dataFolder, 'connections.json');
-    this.#file = new KeptFile({ path, format: connectionsFormat, what: 'connections', log });
+    this.#file = new StoredFile({ path, format: connectionsFormat, what: 'connections', log });
     this.#passwords = new Passwords(secrets, log);
     this.#pemFiles = new PemFiles(dataFolder);
     this.#remoteOptions = { password: (record) => this.#password(record), intervalMs, log };

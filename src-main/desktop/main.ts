@@ -6,16 +6,16 @@ import { app, BrowserWindow, dialog, nativeTheme, session, shell } from 'electro
 import { version } from '../../package.json';
 import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
 import { fileFailure } from '../base/files/file-failure';
-import { PRIVATE_FOLDER } from '../base/private';
+import { PRIVATE_FOLDER } from '../base/files/modes';
 import { Failure } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import { fileLog } from '../base/files/file-log';
-import { type Log, withoutFloods } from '../base/log';
-import { readSite } from '../base/site';
-import { startTrouble } from '../base/start-trouble';
-import { logUnexpected } from '../base/unexpected';
-import { endOf, startEngine } from '../engine';
+import { type Log, withRateLimit } from '../base/log';
+import { readStaticFiles } from '../base/host/static-files';
+import { startupErrorText } from '../base/host/startup-error';
+import { logUncaughtErrors } from '../base/host/uncaught-errors';
+import { disposeWhenStarted, startEngine } from '../engine';
 import { SettingsStore } from '../settings/settings';
 import { guardSession, openExternal, refuseDictionaries } from './guards';
 import { setApplicationMenu } from './menu';
@@ -53,15 +53,15 @@ async function start(): Promise<void> {
   app.on('session-created', refuseDictionaries);
   await app.whenReady();
   const folder = store.add(await openDataFolder(dataFolder, 'desktop'));
-  const log = withoutFloods(fileLog(join(folder.path, 'log', 'engine.log')));
-  logUnexpected(log);
-  servePage(await readSite(join(__dirname, '..', 'renderer')), log);
+  const log = withRateLimit(fileLog(join(folder.path, 'log', 'engine.log')));
+  logUncaughtErrors(log);
+  servePage(await readStaticFiles(join(__dirname, '..', 'renderer')), log);
   guardSession(session.defaultSession);
   const settings = new SettingsStore(folder.path, log);
   followTheme(settings.state, store);
   // The window loads while the engine starts; the window's first calls wait for the engine.
   const starting = startEngine({ dataFolder: folder.path, settings, host: capabilities(), log });
-  store.add(endOf(starting));
+  store.add(disposeWhenStarted(starting));
   store.add(
     servePorts(
       starting.then(({ router }) => router),
@@ -117,7 +117,7 @@ function followTheme(settings: Live<Settings>, store: DisposableStore): void {
 }
 
 function giveUp(error: unknown): void {
-  const text = startTrouble(error);
+  const text = startupErrorText(error);
   process.stderr.write(`${text}\n`);
   dialog.showErrorBox('Quorate', text);
   app.exit(error instanceof Failure && error.code === 'DATA_FOLDER_LOCKED' ? FOLDER_TAKEN : 1);

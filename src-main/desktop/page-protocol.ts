@@ -3,8 +3,8 @@ import { PAGE_SCHEME } from '@shared/port';
 import { protocol } from 'electron';
 import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
-import { escapeHtml, noticePage } from '../base/notice-page';
-import { pageHeaders, type SiteFile } from '../base/site';
+import { escapeHtml, noticePage } from '../base/host/notice-page';
+import { pageHeaders, type StaticFile } from '../base/host/static-files';
 import { texts } from '../base/texts';
 
 /** The origin of the window's page; it has none of the rights of file://. */
@@ -24,7 +24,7 @@ export function registerPageScheme(): void {
 }
 
 /** Serves the window's files, and nothing else, on app://quorate. */
-export function servePage(site: ReadonlyMap<string, SiteFile>, log: Log): void {
+export function servePage(staticFiles: ReadonlyMap<string, StaticFile>, log: Log): void {
   const headers = pageHeaders("'none'");
   const failed = (reason: string) =>
     new Response(failedPage(reason), {
@@ -35,7 +35,7 @@ export function servePage(site: ReadonlyMap<string, SiteFile>, log: Log): void {
     const { origin, pathname, searchParams, host } = new URL(request.url);
     if (origin !== PAGE_ORIGIN && host !== 'quorate') return new Response(null, { status: 404 });
     if (pathname === '/failed') return failed(searchParams.get('reason') ?? '');
-    const found = site.get(pathname);
+    const found = staticFiles.get(pathname);
     if (!found) return new Response(null, { status: 404 });
     try {
       return new Response(await readFile(found.file), {

@@ -28,14 +28,14 @@ export class Quit {
     app.on('window-all-closed', () => {
       if (this.#endsWithWindows) app.quit();
     });
-    const insist = () => {
+    const retry = () => {
       this.#isInsisted = true;
       app.quit();
     };
     void app.whenReady().then(() => {
       // Handlers that are added before Electron is ready never run.
-      for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, insist);
-      powerMonitor.on('shutdown', insist);
+      for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, retry);
+      powerMonitor.on('shutdown', retry);
     });
   }
 

@@ -1,5 +1,5 @@
 import { safeStorage } from 'electron';
-import type { Secrets } from '../base/host';
+import type { Secrets } from '../base/host/capabilities';
 
 /** The interface of Electron before 36, which blocks the main thread while it waits for the system's store. */
 interface WaitingStorage {

@@ -4,8 +4,9 @@ import { leaveWhenIdle } from './busy';
 import type { Quit } from './quit';
 
 /**
- * Asks before a window with unsaved edits is closed or reloaded. Its page refuses to go, which Electron by itself would obey
- * without a word. Does not block the engine while it asks. Asks nothing when the system or a signal ends the app.
+ * Asks before a window with unsaved edits is closed or reloaded. The page cancels `beforeunload`, and Electron alone
+ * would then keep it open without any message. Does not block the engine while it asks. Asks nothing when the system or
+ * a signal ends the app.
  */
 export function askAboutUnsaved(window: BrowserWindow, quit: Quit): void {
   const { webContents } = window;

@@ -4,13 +4,13 @@ import type { ClusterNode } from '@shared/contract/nodes';
 import { Failure } from '../base/failure';
 import { KV } from '../etcd/gen/kv_pb';
 import { defragment, disarm, presentRevision } from '../members/alarm-steps';
-import { type Subject, succeeds } from './subject';
+import { type DrillCluster, succeeds } from './drill-cluster';
 
 const FLAP = { upMs: 1500, downMs: 1500 };
 const WRITERS = 50;
 
-/** Does one action of a drill, and yields what there is to tell of it. Throws as the same action of a user does. */
-export async function* perform(action: DrillAction, subject: Subject): AsyncGenerator<DrillNote> {
+/** Performs one action of a drill, and yields its notes. Throws as the same action of a user does. */
+export async function* perform(action: DrillAction, subject: DrillCluster): AsyncGenerator<DrillNote> {
   for (const verb of nodeVerbs) {
     const target = action[verb];
     if (target) yield* onNodes(verb, await subject.choose(target), subject);
@@ -42,7 +42,7 @@ async function done(
 async function* onNodes(
   verb: NodeVerb,
   chosen: readonly ClusterNode[],
-  subject: Subject,
+  subject: DrillCluster,
 ): AsyncGenerator<DrillNote> {
   const { id, clusters, cluster } = subject;
   if (verb !== 'start' && verb !== 'resume') subject.noteLeader();
@@ -85,7 +85,7 @@ function isOpenTo(verb: NodeVerb, { state }: ClusterNode): boolean {
   return verb !== 'start' || !('pid' in state);
 }
 
-async function splitInto(count: number, subject: Subject): Promise<void> {
+async function splitInto(count: number, subject: DrillCluster): Promise<void> {
   const names = (await subject.choose('all')).map(({ name }) => name).sort();
   const groups = Array.from({ length: count }, (_, group) =>
     names.filter((__, index) => Math.floor((index * count) / names.length) === group),
@@ -94,7 +94,7 @@ async function splitInto(count: number, subject: Subject): Promise<void> {
   await subject.clusters.disturb(subject.id, { kind: 'split', groups });
 }
 
-async function writeOften(times: number, subject: Subject): Promise<void> {
+async function writeOften(times: number, subject: DrillCluster): Promise<void> {
   let left = times;
   const writer = async () => {
     while (left-- > 0) await subject.write();
@@ -102,7 +102,7 @@ async function writeOften(times: number, subject: Subject): Promise<void> {
   await Promise.all(Array.from({ length: WRITERS }, writer));
 }
 
-async function onDatabase(task: DatabaseTask, subject: Subject): Promise<void> {
+async function onDatabase(task: DatabaseTask, subject: DrillCluster): Promise<void> {
   const { id, clusters, client, signal, running } = subject;
   if (running.length === 0) throw new Failure('DRILL_NO_TARGET', { target: 'survivor' });
   switch (task) {

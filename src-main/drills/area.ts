@@ -6,12 +6,12 @@ import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import { Drill, type DrillNeeds } from './drill';
-import { Library } from './library';
+import { DrillLibrary } from './library';
 import { readDrill } from './read-drill';
 
 /** Registers the area of drills. */
 export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, os: Implementer['drills']) {
-  const library = new Library(join(needs.dataFolder, 'drills'));
+  const library = new DrillLibrary(join(needs.dataFolder, 'drills'));
   const state = new LiveValue<{ run: DrillRun | null }>({ run: null });
   let drill: Drill | null = null;
   let closing: Promise<void> | null = null;

@@ -25,7 +25,7 @@ import { reportOf } from './report/report';
 import { reportText, type Seen } from './report/report-text';
 import { timelineSvg } from './report/timeline-svg';
 import { slugOf } from './slug';
-import { Subject } from './subject';
+import { DrillCluster } from './drill-cluster';
 
 export interface DrillNeeds {
   readonly clusters: LocalClusters;
@@ -124,7 +124,7 @@ export class Drill implements Disposable {
     await this.#startPlaygrounds(subject);
     const workload = this.#needs.workloads.get({ kind: 'local', cluster: subject.id });
     await workload.start(
-      { ...this.#order.script.workload, minutes: workloadLimits.minutes.most, endpoints: null },
+      { ...this.#order.script.workload, minutes: workloadLimits.minutes.max, endpoints: null },
       { isAudited: true },
     );
     // The user can stop this workload and start another.
@@ -161,7 +161,7 @@ export class Drill implements Disposable {
     this.#tell({ phase: { kind: 'ended', report } });
   }
 
-  async #prepare(): Promise<Subject> {
+  async #prepare(): Promise<DrillCluster> {
     const { clusters, connections, timelines } = this.#needs;
     const { script, nodes: size, etcdPath } = this.#order;
     const { preVote, ...asked } = script.cluster;
@@ -173,7 +173,7 @@ export class Drill implements Disposable {
     const { name } = await clusters.suggest(size, slugOf(script.title));
     const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null });
     const connection: ConnectionRef = { kind: 'local', cluster: id };
-    const subject = new Subject(
+    const subject = new DrillCluster(
       id,
       clusters,
       connections.client(connection),
@@ -186,7 +186,7 @@ export class Drill implements Disposable {
   }
 
   /** They run for as long as the cluster is there. */
-  async #startPlaygrounds({ id, signal }: Subject): Promise<void> {
+  async #startPlaygrounds({ id, signal }: DrillCluster): Promise<void> {
     const patterns = this.#needs.patterns.get({ kind: 'local', cluster: id });
     for (const pattern of this.#order.script.playgrounds) await patterns.start(pattern);
     await Promise.all(patterns.value.running.map(({ pattern }) => patterns.playground(pattern).restore()));
@@ -197,7 +197,7 @@ export class Drill implements Disposable {
   async #take(
     index: number,
     { do: actions, repeat, seconds }: DrillStep,
-    subject: Subject,
+    subject: DrillCluster,
   ): Promise<boolean> {
     this.#tell({ step: index, phase: { kind: 'acting' } });
     const times = repeat === 'per-follower' ? this.#order.nodes - 1 : repeat;
@@ -209,7 +209,7 @@ export class Drill implements Disposable {
   }
 
   /** The pause after a step. NOT_FOUND when the cluster is deleted meanwhile. */
-  async #wait(seconds: number, { id, signal, cluster: { name } }: Subject): Promise<void> {
+  async #wait(seconds: number, { id, signal, cluster: { name } }: DrillCluster): Promise<void> {
     const { state } = this.#needs.clusters;
     const isDeleted = () => !state.value.clusters.some((each) => each.id === id);
     const watching = state.onChange(() => {
@@ -224,7 +224,7 @@ export class Drill implements Disposable {
     if (isDeleted()) throw new Failure('NOT_FOUND', { what: 'cluster', name });
   }
 
-  async #perform(actions: readonly DrillAction[], subject: Subject): Promise<boolean> {
+  async #perform(actions: readonly DrillAction[], subject: DrillCluster): Promise<boolean> {
     for (const action of actions) {
       subject.signal.throwIfAborted();
       this.#noteChange(subject);
@@ -238,7 +238,7 @@ export class Drill implements Disposable {
   }
 
   /** The user can add or remove nodes between two steps, or change their etcd. */
-  #noteChange({ cluster }: Subject): void {
+  #noteChange({ cluster }: DrillCluster): void {
     const now = { nodes: withoutRemoved(cluster.nodes).length, etcd: cluster.version };
     if (now.nodes !== this.#order.nodes || now.etcd !== this.#state.value.cluster?.etcd)
       this.#seen = { ...this.#seen, changedTo: now };

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { builtIn, Library } from './library';
+import { builtIn, DrillLibrary } from './library';
 import { readDrill } from './read-drill';
 
 const START = 'title: T\nabout: A\nsteps:\n  - title: One\n';
@@ -33,7 +33,7 @@ it.each([
 it('a save overwrites neither a drill that is built in nor the change of another window', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-test-drills-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const library = new Library(folder);
+  const library = new DrillLibrary(folder);
   const own = async () => (await library.list()).value.flatMap(({ path, yaml }) => (path ? [yaml] : []));
   const id = await library.save('kill-leader', builtIn.get('kill-leader') ?? '', 'first');
   expect(await library.save(id, 'first', 'second')).toBe(id);

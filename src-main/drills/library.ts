@@ -2,13 +2,13 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { type ListedDrill, LONGEST_DRILL } from '@shared/contract/drills';
+import { type ListedDrill, MAX_DRILL_LENGTH } from '@shared/contract/drills';
 import { writeAtomically } from '../base/files/atomic-file';
-import { onDisk } from '../base/files/file-failure';
-import { refuseForeign } from '../base/files/own-folder';
+import { withFileFailures } from '../base/files/file-failure';
+import { assertFolderIsOurs } from '../base/files/own-folder';
 import { readRegular } from '../base/files/regular-file';
 import { type Live, LiveValue } from '../base/live';
-import { PRIVATE_FOLDER } from '../base/private';
+import { PRIVATE_FOLDER } from '../base/files/modes';
 import { readDrill } from './read-drill';
 import { slugOf } from './slug';
 
@@ -26,11 +26,11 @@ export const builtIn: ReadonlyMap<string, string> = new Map(
 /** The text of a drill's file. Throws as `fileFailure`. */
 export function readDrillFile(path: string): Promise<string> {
   // A character takes up to three bytes.
-  return onDisk(path, 'read', () => readRegular(path, 3 * LONGEST_DRILL));
+  return withFileFailures(path, 'read', () => readRegular(path, 3 * MAX_DRILL_LENGTH));
 }
 
 /** The drills that are built in, and the user's own: YAML files in one folder, whose names are their IDs. */
-export class Library {
+export class DrillLibrary {
   readonly #folder: string;
   readonly #all = new LiveValue<ListedDrill[]>([]);
 
@@ -57,8 +57,8 @@ export class Library {
   async save(id: string, before: string, yaml: string): Promise<string> {
     const same = (await this.list()).value.find((each) => each.id === id && each.yaml === before);
     const title = (await readDrill(yaml)).script?.title ?? '';
-    refuseForeign(this.#folder);
-    const path = await onDisk(this.#folder, 'write', async () => {
+    assertFolderIsOurs(this.#folder);
+    const path = await withFileFailures(this.#folder, 'write', async () => {
       await mkdir(this.#folder, { recursive: true, mode: PRIVATE_FOLDER });
       const file = same?.path ?? unusedPath(join(this.#folder, slugOf(title)));
       writeAtomically(file, yaml);
@@ -72,8 +72,8 @@ export class Library {
   async remove(id: string): Promise<void> {
     const path = this.#all.value.find((each) => each.id === id)?.path;
     if (!path) return;
-    refuseForeign(path);
-    await onDisk(path, 'delete', () => rm(path, { force: true }));
+    assertFolderIsOurs(path);
+    await withFileFailures(path, 'delete', () => rm(path, { force: true }));
     await this.list();
   }
 }

@@ -1,16 +1,16 @@
 import { type DrillScript, drillScript, type DrillStep } from '@shared/contract/drill-script';
 import type { DrillProblem, DrillReading } from '@shared/contract/drills';
-import { MOST_NODES } from '@shared/contract/local';
+import { MAX_NODES } from '@shared/contract/local';
 import * as v from 'valibot';
 import { errorText } from '../base/failure';
 
-const MOST_PROBLEMS = 20;
+const MAX_PROBLEMS = 20;
 /** The parser's time grows with the square of these. The longest drill has about 5,000 tokens. */
-const [MOST_TOKENS, MOST_ALIASES] = [6500, 20];
+const [MAX_TOKENS, MAX_ALIASES] = [6500, 20];
 /** Levels of nesting. A drill has fewer than ten. */
-const DEEPEST = 50;
+const MAX_DEPTH = 50;
 /** With all repeats. Each action leaves notes in the run's live state. */
-const MOST_ACTIONS = 2000;
+const MAX_ACTIONS = 2000;
 
 /** Reads a drill's YAML, or says what is wrong and where. Loads the parser at the first call. */
 export async function readDrill(yaml: string): Promise<DrillReading> {
@@ -32,7 +32,7 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
   try {
     const tokens = [...new Lexer().lex(yaml)].filter((token) => token !== CST.SCALAR && token.trim() !== '');
     const aliases = tokens.filter((token) => token.startsWith('*'));
-    if (tokens.length > MOST_TOKENS || aliases.length > MOST_ALIASES || tooDeepAt(yaml, DEEPEST) !== null)
+    if (tokens.length > MAX_TOKENS || aliases.length > MAX_ALIASES || tooDeepAt(yaml, MAX_DEPTH) !== null)
       return tooMuch('too-complex');
     const document = parseDocument(yaml, {
       prettyErrors: false,
@@ -45,9 +45,9 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
     const { success, output, issues } = v.safeParse(drillScript, document.toJS() ?? {}, {
       abortPipeEarly: true,
     });
-    if (success && actionsIn(output) > MOST_ACTIONS) return tooMuch('too-many-actions', String(MOST_ACTIONS));
+    if (success && actionsIn(output) > MAX_ACTIONS) return tooMuch('too-many-actions', String(MAX_ACTIONS));
     if (success) return { script: output, problems: [] };
-    const problems = issues.slice(0, MOST_PROBLEMS).map((issue) => {
+    const problems = issues.slice(0, MAX_PROBLEMS).map((issue) => {
       const path = issue.path?.map(({ key }) => key) ?? [];
       const [own, around] = [path, path.slice(0, -1)].map((keys) => {
         const node: unknown = document.getIn(keys, true);
@@ -69,7 +69,7 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
 }
 
 function actionsIn({ steps }: DrillScript): number {
-  const times = ({ repeat }: DrillStep) => (repeat === 'per-follower' ? MOST_NODES - 1 : repeat);
+  const times = ({ repeat }: DrillStep) => (repeat === 'per-follower' ? MAX_NODES - 1 : repeat);
   return steps.reduce((sum, step) => sum + step.do.length * times(step), 0);
 }
 

@@ -2,7 +2,7 @@ import { create } from '@bufbuild/protobuf';
 import { expect, it } from 'vitest';
 import { putOperation, rangeOperation, unchangedSince } from './calls/kv';
 import { KV, TxnRequestSchema } from './gen/kv_pb';
-import { admit } from './links/wire';
+import { admit } from './client/grpc-connection';
 
 const key = Uint8Array.of(1);
 const compare = [unchangedSince(key, 0n)];

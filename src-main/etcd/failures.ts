@@ -1,12 +1,12 @@
 import { status as Status } from '@grpc/grpc-js';
 import type { ConnectionReason, Damage } from '@shared/contract/base/reasons';
 import { errorText, Failure, isFailure } from '../base/failure';
-import { shown } from '../base/large-parts';
-import { Damaged } from './fields';
+import { truncated } from '../base/bytes/truncate';
+import { MalformedMessage } from './fields';
 import { ANSWER_MIB } from './limits';
 import { NO_WAY } from './route';
 import { isTokenRefused, serverFailure } from './server-failures';
-import type { Subject } from './subject';
+import type { RequestSubject } from './request-subject';
 
 /** The facts about a failed call that its failure needs. */
 export interface FailedCall {
@@ -17,7 +17,7 @@ export interface FailedCall {
   /** Whether our side cancelled it: by the caller's signal, or the end of the channel. */
   readonly cancelled: boolean;
   /** What the request was about. */
-  readonly subject?: Subject;
+  readonly subject?: RequestSubject;
   /** The connection's user. */
   readonly user?: string | null;
   /** Size of the request. */
@@ -33,7 +33,7 @@ export function callFailure(error: unknown, call: FailedCall): Failure {
   const { endpoint, method } = call;
   const deadlineMs = Math.round(waitedMsOf(error) ?? call.deadlineMs);
   if (call.cancelled) return new Failure('CANCELLED', { action: method }, { cause: error });
-  const damage = error instanceof Damaged ? error.damage : damageTold(error);
+  const damage = error instanceof MalformedMessage ? error.damage : damageTold(error);
   if (damage !== null) {
     const reason = { kind: damage };
     return new Failure('ANSWER_UNREADABLE', { endpoint, action: method, reason }, { cause: error });
@@ -74,7 +74,7 @@ function isEarly(error: unknown): boolean {
   return error instanceof Error && early.has(error);
 }
 
-/** How long a stretched call has waited; null for any other call. */
+/** How long a call with an extended deadline has waited; null for any other call. */
 function waitedMsOf(error: unknown): number | null {
   return error instanceof Error && 'waitedMs' in error ? Number(error.waitedMs) : null;
 }
@@ -84,8 +84,8 @@ function damageTold(error: unknown): Damage | null {
   if (typeof error !== 'object' || error === null || !('details' in error)) return null;
   if (error.details === 'No message received') return 'empty';
   const { details } = readError(error);
-  const [, most] = /^Received message larger than max \(\d+ vs (\d+)\)/.exec(details) ?? [];
-  return most !== undefined && Number(most) < ANSWER_MIB * 2 ** 20 ? 'too-large' : null;
+  const [, max] = /^Received message larger than max \(\d+ vs (\d+)\)/.exec(details) ?? [];
+  return max !== undefined && Number(max) < ANSWER_MIB * 2 ** 20 ? 'too-large' : null;
 }
 
 /** Returns a failure as it is. Calls fail with failures only; anything else is a bug and is rethrown. */
@@ -158,7 +158,7 @@ function connectionProblem(details: string): ConnectionReason {
   if (/Connection dropped|socket closed|Connection closed|Channel closed/i.test(details))
     return { kind: 'lost' };
   const lastError = /Last error: (?:Error: )?(.+?)\. Resolution note/s.exec(details)?.[1];
-  // gRPC adds when that was, which would be another reason each time.
+  // Removes gRPC's timestamp, which would make every reason different.
   const detail = (lastError ?? details).replace(/ \(\d{4}-\d\d-\d\dT[\d:.]+Z\)$/, '');
   return { kind: 'said', detail };
 }
@@ -170,7 +170,7 @@ function readError(error: unknown): { code: string; details: string } {
   const name = typeof code === 'number' ? Status[code] : undefined;
   return {
     code: name ?? 'UNKNOWN',
-    details: shown(typeof details === 'string' ? details : errorText(error)),
+    details: truncated(typeof details === 'string' ? details : errorText(error)),
   };
 }
 

@@ -8,10 +8,10 @@ const BITS_32 = 5;
 
 /** A varint carries 64 bits, seven in each byte. */
 const VARINT_BYTES = 10;
-/** So many bytes of it fit into the 53 bits that a number has. */
+/** This many bytes of a varint fit into a number's 53 bits. */
 const EXACT_BYTES = 7;
 
-/** The figures that were read last, by their lowest byte. */
+/** A cache of recently read integers, indexed by their lowest byte. */
 const recent = { numbers: new Float64Array(256), bigints: new Array<bigint>(256).fill(0n) };
 
 /** Making a bigint takes longer than reading its field, and the events of a response share most of their figures. */
@@ -24,8 +24,8 @@ function bigintOf(value: number): bigint {
   return recent.bigints[slot] ?? 0n;
 }
 
-/** An answer is not what it should be. The message is the code, since gRPC passes on nothing else of an error. */
-export class Damaged extends Error {
+/** An answer is malformed. The message holds the code, because gRPC passes on only an error's message. */
+export class MalformedMessage extends Error {
   override readonly name = 'Damaged';
 
   constructor(readonly damage: Damage) {
@@ -34,8 +34,8 @@ export class Damaged extends Error {
 }
 
 /**
- * Walks through the fields of a protobuf message in place. Throws Damaged where the message is, so a walk always
- * ends: each step moves on, and none leaves the message.
+ * Walks through the fields of a protobuf message in place. Throws MalformedMessage for malformed input. A walk always
+ * ends, because each step advances and stays inside the message.
  */
 export class Fields {
   no = 0;
@@ -62,7 +62,7 @@ export class Fields {
     const tag = this.#varint();
     const type = tag & 7;
     this.no = Math.floor(tag / 8);
-    if (this.no === 0) throw new Damaged('field-number');
+    if (this.no === 0) throw new MalformedMessage('field-number');
     this.value = 0;
     this.hasLength = type === LENGTH_DELIMITED;
     this.isVarint = type === VARINT;
@@ -71,25 +71,25 @@ export class Fields {
     else if (type === LENGTH_DELIMITED) this.#skip(this.#varint());
     else if (type === BITS_64) this.#skip(8);
     else if (type === BITS_32) this.#skip(4);
-    else throw new Damaged('field-type');
+    else throw new MalformedMessage('field-type');
     return true;
   }
 
   /** The fields of a message in this field. */
   inside(): Fields {
-    if (!this.hasLength) throw new Damaged('no-message');
+    if (!this.hasLength) throw new MalformedMessage('no-message');
     return new Fields(this.#bytes, this.start, this.end);
   }
 
   /** The bytes of this field: a view. */
   view(): Uint8Array {
-    if (!this.hasLength) throw new Damaged('no-message');
+    if (!this.hasLength) throw new MalformedMessage('no-message');
     return this.#bytes.subarray(this.start, this.end);
   }
 
   /** The value of a varint field as a signed number of 64 bits. */
   get int64(): bigint {
-    if (!this.isVarint) throw new Damaged('field-type');
+    if (!this.isVarint) throw new MalformedMessage('field-type');
     if (this.end - this.start <= EXACT_BYTES) return bigintOf(this.value);
     let value = 0n;
     for (let at = this.end - 1; at >= this.start; at--)
@@ -99,14 +99,14 @@ export class Fields {
 
   /** The value of a varint field that is true or false. */
   get flag(): boolean {
-    if (!this.isVarint) throw new Damaged('field-type');
+    if (!this.isVarint) throw new MalformedMessage('field-type');
     return this.value !== 0;
   }
 
   #skip(length: number): void {
     this.start = this.end;
     this.end += length;
-    if (this.end > this.#limit) throw new Damaged('cut-off');
+    if (this.end > this.#limit) throw new MalformedMessage('cut-off');
   }
 
   /** Most tags and lengths have one byte. */
@@ -119,12 +119,12 @@ export class Fields {
 
   #longVarint(): number {
     let value = 0;
-    const most = Math.min(this.#limit, this.end + VARINT_BYTES);
-    for (let factor = 1; this.end < most; factor *= 128) {
+    const max = Math.min(this.#limit, this.end + VARINT_BYTES);
+    for (let factor = 1; this.end < max; factor *= 128) {
       const byte = this.#bytes[this.end++] ?? 0;
       value += (byte & 0x7f) * factor;
       if (byte < 0x80) return value;
     }
-    throw new Damaged(this.end === this.#limit ? 'cut-off' : 'number-too-long');
+    throw new MalformedMessage(this.end === this.#limit ? 'cut-off' : 'number-too-long');
   }
 }

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 
 /**
- * Gives `read` so many answers: half are random bytes, and half are `whole` with a few bytes changed. Each must be read or
+ * Gives `read` this many answers: half are random bytes, and half are `whole` with a few bytes changed. Each must be read or
  * refused; a TypeError is a bug in the reader, and is thrown. Resolves to the share that was read, from 0 to 1.
  */
 export async function fuzz(

@@ -20,7 +20,7 @@ export function mergeRanges(ranges: readonly KeyRange[]): KeyRange[] {
   return merged.map(({ key, end }) => ({ key, rangeEnd: rangeEndOf(key, end) }));
 }
 
-/** What the keys of ranges take up, in KiB. */
+/** The total size of the ranges' keys, in KiB. */
 export function kibOf(ranges: readonly KeyRange[]): number {
   return Math.ceil(ranges.reduce((sum, { key, rangeEnd }) => sum + key.length + rangeEnd.length, 0) / 1024);
 }
@@ -49,7 +49,7 @@ export function permittedIn(range: KeyRange, { read, write }: Grants): Permitted
   return parts.sort((a, b) => Buffer.compare(a.key, b.key));
 }
 
-/** What two lists of ranges, both merged and in order, have in common. Takes each range once. */
+/** The intersection of two merged, sorted lists of ranges, in linear time. */
 function common(some: readonly KeyRange[], others: readonly KeyRange[]): KeyRange[] {
   const found: KeyRange[] = [];
   for (let at = 0, from = 0; ;) {
@@ -64,7 +64,7 @@ function common(some: readonly KeyRange[], others: readonly KeyRange[]): KeyRang
   }
 }
 
-/** What is left of ranges without others that lie in them; both merged, in order. Takes each range once. */
+/** Subtracts `others` from the `ranges` that contain them, in linear time. Both lists are merged and sorted. */
 function without(ranges: readonly KeyRange[], others: readonly KeyRange[]): KeyRange[] {
   const left: KeyRange[] = [];
   let next = 0;

@@ -1,4 +1,4 @@
-import { setBack } from '../base/pace/set-back';
+import { clockRollback } from '../base/scheduling/clock-rollback';
 
 /** The cluster had reached `revision` at the time `at`, in milliseconds since 1970. */
 export interface RevisionTime {
@@ -8,26 +8,26 @@ export interface RevisionTime {
 
 const EVERY_MS = 1000;
 /** Beyond that, the older half loses every second entry. The last half hour always stays exact. */
-const MOST = 4096;
+const MAX_ENTRIES = 4096;
 
-/** When the cluster was seen at which revision. etcd itself stores no times. */
+/** Records when the cluster was seen at each revision. etcd itself stores no times. */
 export class RevisionTimes {
   /** By a clock that is never set back. */
   #times: RevisionTime[] = [];
 
-  /** Notes the newest known revision, at most once a second. Forgets what it contradicts. */
+  /** Notes the newest known revision, at most once a second. Drops the entries that contradict it. */
   note(revision: bigint, now = Date.now()): void {
     if (revision <= 0n) return;
-    const at = now + setBackMs();
+    const at = now + rollbackMs();
     this.#times.length = this.#times.findLastIndex((each) => each.revision <= revision && each.at <= at) + 1;
     if (at - (this.#times.at(-1)?.at ?? -Infinity) < EVERY_MS) return;
-    if (this.#times.push({ at, revision }) > MOST)
-      this.#times = this.#times.filter((_, index) => index % 2 === 0 || index > MOST / 2);
+    if (this.#times.push({ at, revision }) > MAX_ENTRIES)
+      this.#times = this.#times.filter((_, index) => index % 2 === 0 || index > MAX_ENTRIES / 2);
   }
 
   /** The last entry up to that time, or else the first one; null when there is none. */
   around(at: number): RevisionTime | null {
-    const back = setBackMs();
+    const back = rollbackMs();
     const found = this.#times.findLast((each) => each.at <= at + back) ?? this.#times[0];
     return found ? { at: found.at - back, revision: found.revision } : null;
   }
@@ -37,6 +37,6 @@ export class RevisionTimes {
   }
 }
 
-function setBackMs(): number {
-  return Math.round(setBack.look() / 1000);
+function rollbackMs(): number {
+  return Math.round(clockRollback.look() / 1000);
 }

@@ -1,7 +1,7 @@
 import type { DialTarget } from './endpoint';
 
 /** Where a TCP connection goes. */
-export interface Place {
+export interface HostPort {
   /** A name or an IP address; an IPv6 address comes without brackets. */
   readonly host: string;
   readonly port: number;
@@ -11,8 +11,10 @@ export interface Place {
 export type Route =
   /** At their own addresses. */
   | { readonly kind: 'direct' }
-  /** Through another place that leads there, such as a tunnel. Called for each new connection; fails with an Error. */
-  | { readonly kind: 'detour'; readonly placeOf: (endpoint: DialTarget) => Promise<Place> };
+  /**
+   * Through another address, such as the local end of a tunnel. Called for each new connection; fails with an Error.
+   */
+  | { readonly kind: 'detour'; readonly placeOf: (endpoint: DialTarget) => Promise<HostPort> };
 
 /** Directly to the endpoint, ignoring any proxy in the environment. */
 export const direct: Route = { kind: 'direct' };
@@ -21,6 +23,6 @@ export const direct: Route = { kind: 'direct' };
 export const NO_WAY = 'No way to the endpoint: ';
 
 /** Where to open a socket for `endpoint`. Fails as the detour does. */
-export async function placeFor(route: Route, endpoint: DialTarget): Promise<Place> {
+export async function addressFor(route: Route, endpoint: DialTarget): Promise<HostPort> {
   return route.kind === 'detour' ? route.placeOf(endpoint) : { host: endpoint.host, port: endpoint.port };
 }

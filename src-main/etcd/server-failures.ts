@@ -1,7 +1,7 @@
 import { type AnswerReason, damages } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 import { ANSWER_MIB } from './limits';
-import type { Subject } from './subject';
+import type { RequestSubject } from './request-subject';
 
 /** The server's error, and the call that it answers. */
 export interface ServerAnswer {
@@ -12,7 +12,7 @@ export interface ServerAnswer {
   readonly code: string;
   /** etcd's text without its `etcdserver: ` prefix. */
   readonly message: string;
-  readonly subject: Subject;
+  readonly subject: RequestSubject;
   /** The connection's user, or the one its certificate names; null for neither. */
   readonly user: string | null;
   /** Size of the request. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../base/failure';
-import { recorded, type RecordedAction } from '../base/recorder';
-import { operation } from '../base/txn-text';
+import { recorded, type RecordedAction } from '../base/etcdctl/recorder';
+import { operation } from '../base/etcdctl/txn-text';
 import { CommandLog } from './command-log';
 import { CommandView } from './command-view';
 
@@ -59,7 +59,7 @@ describe('the command log', () => {
     log.record(put('', { command: guarded }), null);
     const rows = new CommandView(log, everything).rows(0, 50);
     expect(rows).toHaveLength(22);
-    expect(rows.map(({ hindrance }) => hindrance).slice(19)).toEqual([null, 'cut', 'cut']);
+    expect(rows.map(({ caveat }) => caveat).slice(19)).toEqual([null, 'cut', 'cut']);
     expect(log.entry(20)?.line).toBe(`etcdctl put large '${'\u00e4'.repeat(500)}'`);
     expect(log.entry(21)?.line).toContain('put "k" "vvv');
   });

@@ -2,9 +2,9 @@ import type { CommandArea } from '@shared/contract/etcdctl';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from '../base/lifecycle';
-import { withoutLargeParts } from '../base/large-parts';
+import { withoutLargeParts } from '../base/bytes/truncate';
 import { Listeners } from '../base/listeners';
-import type { EtcdctlCommand, RecordedAction, Recorder } from '../base/recorder';
+import type { EtcdctlCommand, RecordedAction, Recorder } from '../base/etcdctl/recorder';
 import { masked } from './masked';
 import { bytesOf } from './quote';
 import { type ShellLine, shellLine } from './shell-line';
@@ -76,7 +76,7 @@ export class CommandLog implements Recorder {
     this.#entries.push(entry);
     this.#size += entry.size;
     this.#forget();
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 
   /** The recorded actions, oldest first. */

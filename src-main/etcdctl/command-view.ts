@@ -61,7 +61,7 @@ export class CommandView implements ListSource<CommandRow> {
     if (news.length === 0 && this.#entries.length === before) return;
     this.#entries.push(...news);
     this.#version++;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 
   #matches({ connection, area, start }: Entry): boolean {
@@ -76,7 +76,7 @@ function isSame(one: ConnectionRef, other: ConnectionRef): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-function rowOf({ seq, at, connection, endpoints, area, line, start, hindrance, failure }: Entry): CommandRow {
+function rowOf({ seq, at, connection, endpoints, area, line, start, caveat, failure }: Entry): CommandRow {
   return {
     seq,
     at,
@@ -85,7 +85,7 @@ function rowOf({ seq, at, connection, endpoints, area, line, start, hindrance, f
     area,
     start,
     length: line.length,
-    hindrance,
+    caveat,
     failure,
   };
 }

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import type { KeyValue } from '@shared/contract/keys';
 import { leaseText, signedLeaseId } from '@shared/lease-id';
 import { dialTarget } from '../etcd/endpoint';
-import type { Access } from '../etcd/links/credentials';
+import type { Access } from '../etcd/client/credentials';
 import { quoteWord } from './quote';
 import { MAX_ARGUMENT, shellLine } from './shell-line';
 

@@ -7,7 +7,7 @@ it.each([
 ])('a transaction with %s hides it wherever its text is cut', (value) => {
   const text = String.raw`put "k" "${value}\xff\\x\""`;
   for (let end = text.indexOf('hunter2') + 1; end <= text.length; end++)
-    expect(masked({ words: ['txn'], stdin: text.slice(0, end), hindrance: 'cut' }).stdin).toBe(
+    expect(masked({ words: ['txn'], stdin: text.slice(0, end), caveat: 'cut' }).stdin).toBe(
       'put "k" "••••••••"',
     );
 });

@@ -1,6 +1,6 @@
 import { fromText } from '@shared/bytes';
 import { MASK, maskStored } from '@shared/values/secrets';
-import type { EtcdctlCommand } from '../base/recorder';
+import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { bytesOf } from './quote';
 
 /** How much of a value is searched for secrets; a row shows far less. Bytes. */
@@ -12,7 +12,7 @@ const CUT_ESCAPE = /\\x.?$/;
 
 /** The command as a screen may show it: a value with a secret in it is hidden whole. */
 export function masked({ args = [], stdin, ...rest }: EtcdctlCommand): EtcdctlCommand {
-  const isCut = rest.hindrance === 'cut';
+  const isCut = rest.caveat === 'cut';
   const hide = (word: string | Uint8Array) => (hasSecret(word, isCut) ? MASK : word);
   const hidden = { ...rest, args: args.map(hide) };
   if (stdin === undefined) return hidden;

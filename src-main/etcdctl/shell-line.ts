@@ -1,5 +1,5 @@
-import type { CommandHindrance } from '@shared/contract/etcdctl';
-import type { EtcdctlCommand } from '../base/recorder';
+import type { CommandCaveat } from '@shared/contract/etcdctl';
+import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { bytesOf, printfOf, quotedFormat, quoteWord } from './quote';
 
 /**
@@ -9,7 +9,7 @@ import { bytesOf, printfOf, quotedFormat, quoteWord } from './quote';
 export interface ShellLine {
   readonly line: string;
   /** Why no shell can run it, in which case it only shows what was done; null when a shell can. */
-  readonly hindrance: CommandHindrance | null;
+  readonly caveat: CommandCaveat | null;
 }
 
 /**
@@ -38,7 +38,7 @@ export function shellLine(command: EtcdctlCommand, env: Readonly<Record<string, 
   const call = [...assignments, 'etcdctl', ...words, ...options, ...end, ...positional].join(' ');
   return {
     line: stdin === undefined ? call : `${printfOf(stdin)} | ${call}`,
-    hindrance: command.hindrance ?? (quoted.includes(null) ? 'nul' : null),
+    caveat: command.caveat ?? (quoted.includes(null) ? 'nul' : null),
   };
 }
 

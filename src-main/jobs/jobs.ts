@@ -14,12 +14,12 @@ import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue, pause } from '../base/live';
 import type { Log } from '../base/log';
 import { type JobClock, type JobStart, RunningJob } from './running-job';
-import { asCutShort, type UnderWay } from './under-way';
+import { asCutShort, type UnfinishedJobs } from './unfinished-jobs';
 
 export interface JobsOptions {
   readonly log: Log;
   /** Where the jobs that run are kept, for the next start; nowhere when omitted. */
-  readonly underWay?: UnderWay;
+  readonly unfinished?: UnfinishedJobs;
   readonly clock?: JobClock;
   /** How long `cancel` waits for a job to end; milliseconds. */
   readonly cancelMs?: number;
@@ -49,8 +49,8 @@ type AnyJob = Pick<RunningJob<JobKind>, 'state' | 'steps' | 'connection' | 'runn
 
 /** The jobs that run, and the latest ones that ended. */
 export class Jobs implements Disposable {
-  readonly #options: Required<Omit<JobsOptions, 'underWay'>>;
-  readonly #underWay: UnderWay | null;
+  readonly #options: Required<Omit<JobsOptions, 'unfinished'>>;
+  readonly #unfinished: UnfinishedJobs | null;
   readonly #state = new LiveValue<JobsState>({ jobs: [] });
   /** In the order they started. */
   #jobs: readonly AnyJob[] = [];
@@ -58,10 +58,10 @@ export class Jobs implements Disposable {
   /** The jobs that closing stops in the middle of their changes. */
   #interrupted: readonly AnyJob[] = [];
 
-  constructor({ underWay, ...options }: JobsOptions) {
+  constructor({ unfinished, ...options }: JobsOptions) {
     this.#options = { clock: CLOCK, cancelMs: CANCEL_MS, closeMs: CLOSE_MS, ...options };
-    this.#underWay = underWay ?? null;
-    this.#jobs = (underWay?.left ?? []).slice(-ENDED_JOBS).map(endedBefore);
+    this.#unfinished = unfinished ?? null;
+    this.#jobs = (unfinished?.left ?? []).slice(-ENDED_JOBS).map(endedBefore);
     this.#publish();
     if (this.#jobs.length > 0) this.#save();
   }
@@ -149,7 +149,7 @@ export class Jobs implements Disposable {
   /** Keeps for the next start: the jobs that run, those that a failure, close or crash may have left half done, and incomplete copies. */
   #save(): void {
     const copies = this.#keptCopies();
-    this.#underWay?.write(
+    this.#unfinished?.write(
       this.#jobs.flatMap((job) => {
         const state: Job = job.state.value;
         if (this.#interrupted.includes(job) && state.status.state !== 'done') return asCutShort(state);
@@ -213,7 +213,7 @@ function isHalfDone({ kind, status }: Job): boolean {
   return LEAVES_CHANGES[kind] && status.state === 'running' && !status.cancelling;
 }
 
-/** A job of an earlier app. */
+/** A job from an earlier run of the app. */
 function endedBefore(job: Job): AnyJob {
   return {
     id: job.id,

@@ -14,7 +14,7 @@ import type {
 import { causeText, errorText, Failure } from '../base/failure';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
-import { type Count, Gauge } from './gauge';
+import { type Count, ProgressMeter } from './progress-meter';
 
 /** A job to run. */
 export interface JobStart<K extends JobKind> {
@@ -56,7 +56,7 @@ export class RunningJob<K extends JobKind> {
   readonly #abort = new AbortController();
   /** Without its work, which may hold all keys of a cluster. */
   readonly #start: Omit<JobStart<K>, 'work'>;
-  readonly #gauge: Gauge;
+  readonly #meter: ProgressMeter;
   readonly #started: { readonly date: Date; readonly monotonic: number };
   readonly #state: LiveValue<Job>;
   readonly #steps = new LiveValue<JobLog>({ steps: [], dropped: 0 });
@@ -69,7 +69,7 @@ export class RunningJob<K extends JobKind> {
     private readonly log: Log,
   ) {
     this.#start = start;
-    this.#gauge = new Gauge(clock.monotonic, () => this.#tell());
+    this.#meter = new ProgressMeter(clock.monotonic, () => this.#tell());
     this.#started = { date: clock.date(), monotonic: clock.monotonic() };
     this.#state = new LiveValue(this.#snapshot());
     this.ended = this.#run(work);
@@ -103,7 +103,7 @@ export class RunningJob<K extends JobKind> {
     const report: JobReport<K> = {
       signal: this.#abort.signal,
       progress: (count) => {
-        if (this.running) this.#gauge.set(count);
+        if (this.running) this.#meter.set(count);
       },
       step: (code, data) => {
         if (this.running) this.#step(code, data);
@@ -111,7 +111,7 @@ export class RunningJob<K extends JobKind> {
     };
     const status = await this.#outcome(work, report);
     this.#status = status;
-    this.#gauge.dispose();
+    this.#meter.dispose();
     this.#tell();
     return status;
   }
@@ -126,7 +126,7 @@ export class RunningJob<K extends JobKind> {
       const endedAt = this.#now();
       const failure = error instanceof Failure ? error : null;
       const isCancelled = this.#abort.signal.aborted || failure?.code === 'NOT_SENT';
-      // A cancelled job says exactly how far it came, which a write without an answer leaves open.
+      // A cancelled job must report exact progress, which is impossible after a write with an unknown outcome.
       if (isCancelled && failure?.code !== 'OUTCOME_UNKNOWN') {
         this.log.info('a job was cancelled', { ...fields, reason: failure?.code ?? errorText(error) });
         return { state: 'cancelled', endedAt };
@@ -166,7 +166,7 @@ export class RunningJob<K extends JobKind> {
       connection,
       ...(source && { source }),
       startedAt: this.#started.date.toISOString(),
-      progress: this.#gauge.progress,
+      progress: this.#meter.progress,
       step: (this.#steps.value.steps.at(-1) ?? null) as JobStep<K> | null,
       status: this.#status,
     };

@@ -4,7 +4,7 @@ import type { SearchHit, SearchState } from '@shared/contract/search';
 import { Failure } from '../base/failure';
 import { LiveValue } from '../base/live';
 import type { Log } from '../base/log';
-import type { Recorder } from '../base/recorder';
+import type { Recorder } from '../base/etcdctl/recorder';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { closing, ListViews, serveLive } from '../rpc/streams';
@@ -103,7 +103,7 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
 
 function contentsRouter(os: Implementer['keys']['contents'], contents: Contents) {
   return {
-    glance: os.glance.handler(({ input, signal }) => contents.glance(input, signal)),
+    valuePreviews: os.valuePreviews.handler(({ input, signal }) => contents.valuePreviews(input, signal)),
     store: os.store.handler(({ input, signal }) => contents.store(input.connection, signal)),
     samples: os.samples.handler(async () => (await import('./sample/field')).fieldKeys),
     peekLeased: os.peekLeased.handler(({ input, signal }) => contents.peekLeased(input, signal)),
@@ -125,7 +125,7 @@ function sortedRouter(os: Implementer['keys']['sorted'], contents: Contents, tre
   };
 }
 
-/** What the search takes from the ground. */
+/** The services that the search needs. */
 export type SearchNeeds = Omit<SearchesOptions, 'keys'> & {
   readonly dataFolder: string;
   readonly connections: { has(connection: ConnectionRef): boolean };

@@ -1,8 +1,8 @@
 import { prefixEnd, startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type GlancesAsked, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
+import { type PreviewsRequest, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
 import { type Counted, type KeyFolder, MAX_PATH } from '@shared/contract/keys';
-import { shown } from '../base/large-parts';
+import { truncated } from '../base/bytes/truncate';
 import type { Connections } from '../connections/connections';
 import { namingPermitted } from '../etcd/calls/grants';
 import { readSmallRange } from '../etcd/calls/small-range';
@@ -11,7 +11,7 @@ import { within } from '../etcd/ranges';
 import type { Jobs } from '../jobs/jobs';
 import { type Decoding, eachCell } from './contents/cells';
 import { duplicate } from './contents/duplicate';
-import { glance } from './contents/glance';
+import { valuePreviews } from './contents/value-previews';
 import { SortedFolder } from './contents/sorted-folder';
 import { storeKind } from './contents/store-kind';
 import { countPrefix } from './edits';
@@ -29,7 +29,7 @@ export interface ContentsNeeds {
 const leasedIn = (kvs: readonly KeyValue[]) => kvs.filter(({ lease }) => lease !== 0n).length;
 const never = new AbortController().signal;
 
-/** What reads the values of many keys, for all connections. For costs and errors see the contract. */
+/** The operations that read the values of many keys, for all connections. For costs and errors see the contract. */
 export class Contents {
   readonly #keys: Keys;
   readonly #needs: ContentsNeeds;
@@ -40,10 +40,10 @@ export class Contents {
   }
 
   /** What a list shows of some keys. */
-  glance(asked: GlancesAsked, signal = never) {
+  valuePreviews(asked: PreviewsRequest, signal = never) {
     const { connection } = asked;
     const { connections, values } = this.#needs;
-    return glance(connections.client(connection), asked, { values, connection, signal });
+    return valuePreviews(connections.client(connection), asked, { values, connection, signal });
   }
 
   /** What kind of store a connection leads to. */
@@ -66,7 +66,7 @@ export class Contents {
     const read = await readSmallRange(
       this.#needs.connections.client(connection),
       { key: some(path), rangeEnd: prefixEnd(path) },
-      { ...MAX_PEEKED, pages: { first: 16, most: 64 } },
+      { ...MAX_PEEKED, pages: { first: 16, max: 64 } },
       { signal },
     );
     return read && leasedIn(read.kvs);
@@ -113,7 +113,7 @@ export class Contents {
         return {
           copied,
           count: skipped,
-          ...(different && { different: shown(toText(different.subarray(0, MAX_PATH))) }),
+          ...(different && { different: truncated(toText(different.subarray(0, MAX_PATH))) }),
         };
       },
     }).id;

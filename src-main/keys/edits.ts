@@ -10,15 +10,15 @@ import {
 } from '@shared/contract/keys';
 import { Failure, isFailure } from '../base/failure';
 import { KV } from '../etcd/gen/kv_pb';
-import type { CallOptions } from '../etcd/links/call-options';
+import type { CallOptions } from '../etcd/client/call-options';
 import { VALUE_DEADLINE, VALUE_LIMIT } from '../etcd/limits';
-import type { EtcdClient } from '../etcd/links/client';
+import type { EtcdClient } from '../etcd/client/client';
 import type { ResponseHeader } from '../etcd/gen/header_pb';
 import type { RangeResponse, ResponseOp, TxnResponse } from '../etcd/gen/kv_pb';
 import { Compare_CompareResult, Compare_CompareTarget } from '../etcd/gen/kv_pb';
 import type { KeyValue as EtcdKeyValue } from '../etcd/gen/mvcc_pb';
 import { hexId } from '../etcd/ids';
-import { meantFor } from '../etcd/meant';
+import { expectedClusterOf } from '../etcd/expected-cluster';
 import {
   type Compare,
   deleteOperation,
@@ -34,7 +34,7 @@ import {
 } from '../etcd/calls/kv';
 import { txnSince, wentBack } from '../etcd/calls/txn-since';
 import { namingOldest } from '../etcd/watch/oldest-revision';
-import { shownValue } from '../base/large-parts';
+import { valueForWindow } from '../base/bytes/truncate';
 import type { Log } from '../base/log';
 import type { PutAction } from './etcdctl';
 import { rangesOf, some } from './folder';
@@ -53,9 +53,9 @@ export async function get(
   { log, ...options }: CallOptions & { readonly log: Log },
 ): Promise<{ current: KeyValue | null; revision: string; clusterId?: string }> {
   const request = { key: some(key), revision: BigInt(revision ?? 0) };
-  const patiently = { ...VALUE_DEADLINE, ...options };
+  const withLongDeadline = { ...VALUE_DEADLINE, ...options };
   const asked = client.lineage.ask();
-  const { kvs, header } = await range(client, request, patiently).catch(async (error: unknown) => {
+  const { kvs, header } = await range(client, request, withLongDeadline).catch(async (error: unknown) => {
     throw await namingOldest(client, request, error, log, options.signal);
   });
   if (request.revision === 0n && kvs[0] && header) client.lineage.read(asked, kvs[0], header);
@@ -63,7 +63,10 @@ export async function get(
   return { ...found, revision: String(header?.revision ?? 0n) };
 }
 
-/** One key as the member has it that is furthest. Asks all that answer; throws the first failure when none does. KEY_EMPTY. */
+/**
+ * Reads one key from the member with the highest revision. Asks all that answer; throws the first failure when none
+ * does. KEY_EMPTY.
+ */
 export async function getAtMember(
   client: EtcdClient,
   key: Uint8Array,
@@ -126,7 +129,7 @@ export async function put(client: EtcdClient, action: PutAction, options?: CallO
       success: [putOperation(lease.kind === 'keep' && guard.kind !== 'absent' ? keeping : signed)],
       failure: [guard.kind === 'none' ? putOperation(signed) : rangeOperation({ key })],
     },
-    { ...options, ...(guard.kind !== 'none' && meantFor(guard)) },
+    { ...options, ...(guard.kind !== 'none' && expectedClusterOf(guard)) },
   );
   if (!answer.succeeded && guard.kind !== 'none') return conflict(answer);
   const { header } = answer;
@@ -152,7 +155,7 @@ export async function remove(
       success: [deleteOperation({ key })],
       failure: [rangeOperation({ key })],
     },
-    { ...options, ...meantFor(guard) },
+    { ...options, ...expectedClusterOf(guard) },
   );
   if (!answer.succeeded) return conflict(answer);
   return { kind: 'removed', revision: String(answer.header?.revision ?? 0n), deleted: deletedBy(answer) };
@@ -190,7 +193,7 @@ export async function checkCount(
   confirmed: Counted,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const options = { heldAs: 'Txn', ...(signal && { signal }), ...meantFor(confirmed) };
+  const options = { heldAs: 'Txn', ...(signal && { signal }), ...expectedClusterOf(confirmed) };
   const countAt = async (at: bigint) => (await countPrefix(client, folder, { ...options, at })).count;
   const holds = await countAt(BigInt(confirmed.revision)).then(
     (count) => count === confirmed.count,
@@ -225,7 +228,7 @@ export async function removePrefix(
       success: ranges.map(deleteOperation),
       failure: ranges.map((keys) => rangeOperation({ ...keys, countOnly: true })),
     },
-    { deadlineMs: PREFIX_DEADLINE_MS, ...options, ...meantFor(confirmed) },
+    { deadlineMs: PREFIX_DEADLINE_MS, ...options, ...expectedClusterOf(confirmed) },
   );
   const revision = String(answer.header?.revision ?? 0n);
   if (answer.succeeded) return { kind: 'removed', revision, deleted: deletedBy(answer) };
@@ -238,7 +241,7 @@ export function asKeyValue(kv: EtcdKeyValue, header?: ResponseHeader): KeyValue 
   return {
     // A Buffer's own `slice` would not copy.
     key: new Uint8Array(kv.key),
-    value: shownValue(kv.value),
+    value: valueForWindow(kv.value),
     createRevision: String(kv.createRevision),
     modRevision: String(kv.modRevision),
     version: String(kv.version),

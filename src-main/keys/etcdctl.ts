@@ -8,9 +8,9 @@ import type {
   PrefixRemovalScope,
 } from '@shared/contract/keys';
 import { signedLeaseId } from '@shared/lease-id';
-import { keptValue } from '../base/large-parts';
-import type { EtcdctlCommand } from '../base/recorder';
-import { operation, quoted } from '../base/txn-text';
+import { valueForLog } from '../base/bytes/truncate';
+import type { EtcdctlCommand } from '../base/etcdctl/recorder';
+import { operation, quoted } from '../base/etcdctl/txn-text';
 import { rangesOf } from './folder';
 import { END } from './source/source';
 
@@ -70,11 +70,11 @@ function onFolder(word: 'get' | 'del', flags: readonly string[], folder: KeyFold
   return { words: ['txn'], stdin: `\n${lines.join('\n')}\n\n\n` };
 }
 
-/** A large value is cut, see `keptValue`; the command then says that it cannot be run. */
+/** A large value is cut, see `valueForLog`; the command then says that it cannot be run. */
 export function putCommand({ value, ...action }: PutAction): EtcdctlCommand {
-  const kept = keptValue(value);
+  const kept = valueForLog(value);
   const command = putCommandWith({ ...action, value: kept.value });
-  return kept.isCut ? { ...command, hindrance: 'cut' } : command;
+  return kept.isCut ? { ...command, caveat: 'cut' } : command;
 }
 
 function putCommandWith({ key, value, lease, guard }: PutAction): EtcdctlCommand {
@@ -96,7 +96,7 @@ export function removeCommand(key: Uint8Array, guard: Guard): EtcdctlCommand {
 
 /** The line has no guard and cannot spare newer keys, because `etcdctl txn` has no condition on a range. */
 export function removePrefixCommand(folder: KeyFolder, scope: PrefixRemovalScope = 'all'): EtcdctlCommand {
-  return { ...onFolder('del', [], folder), ...(scope === 'existing' && { hindrance: 'keptNewer' }) };
+  return { ...onFolder('del', [], folder), ...(scope === 'existing' && { caveat: 'keptNewer' }) };
 }
 
 function txn(condition: string, success: string, failure: string): EtcdctlCommand {

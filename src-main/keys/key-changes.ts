@@ -4,7 +4,7 @@ import { Listeners } from '../base/listeners';
 import type { Live } from '../base/live';
 import { LiveValue } from '../base/live';
 import type { KeyEvent } from './source/source';
-import { asBuffer } from '../base/memory/buffer';
+import { asBuffer } from '../base/bytes/buffer';
 
 /** The keys that are open in a window, and their latest change. */
 export class KeyChanges {
@@ -27,7 +27,7 @@ export class KeyChanges {
   }
 
   tell({ kind, key, revision }: KeyEvent): void {
-    this.all.tell(key);
+    this.all.emit(key);
     if (this.#followed.size === 0) return;
     const change = { kind: kind === 'put' ? kind : 'deleted', revision: String(revision) } as const;
     for (const one of this.#followed.get(nameOf(key)) ?? []) one.value = change;

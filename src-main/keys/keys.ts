@@ -14,9 +14,9 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from '../base/lifecycle';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
-import { type EtcdctlCommand, recorded, type Recorder } from '../base/recorder';
-import type { Lent } from '../base/shared';
-import type { EtcdClient } from '../etcd/links/client';
+import { type EtcdctlCommand, recorded, type Recorder } from '../base/etcdctl/recorder';
+import type { Held } from '../base/ref-counted';
+import type { EtcdClient } from '../etcd/client/client';
 import { namingPermitted } from '../etcd/calls/grants';
 import type { Jobs } from '../jobs/jobs';
 import * as edits from './edits';
@@ -73,7 +73,7 @@ export class Keys implements Disposable {
   }
 
   /** All keys of a connection, kept until a minute after the result is disposed of. */
-  use(connection: ConnectionRef): Lent<Keyspace> {
+  use(connection: ConnectionRef): Held<Keyspace> {
     return this.#keyspaces.hold(connection);
   }
 

@@ -117,7 +117,7 @@ describe('the keys of a cluster', () => {
   it('say why they do not load while each listing is overtaken by another history, and load once that ends', async () => {
     const source = new FakeSource();
     source.put(text('a'));
-    source.betweenPages = () => source.otherHistories.tell({ kind: 'other-history', from: 9n, to: 1n });
+    source.betweenPages = () => source.otherHistories.emit({ kind: 'other-history', from: 9n, to: 1n });
     const keyspace = open(source);
     await until(() => keyspace.status.value.phase.kind === 'failed');
     expect(keyspace.status.value.phase).toMatchObject({ failure: { code: 'HISTORY_UNSTEADY' } });

@@ -1,18 +1,18 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied, isMisconfigured } from '@shared/contract/base/refusals';
 import type { KeyChange, KeyRange, KeysStatus } from '@shared/contract/keys';
-import { Backoff, refusedWait } from '../base/pace/backoff';
+import { Backoff, refusalBackoffMs } from '../base/scheduling/backoff';
 import { errorText, Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import { aborted, LiveValue, pause } from '../base/live';
 import type { Log } from '../base/log';
 import { isRefusal } from '../etcd/calls/grants';
-import { Following } from './following';
+import { RangeWatch } from './range-watch';
 import { KeyChanges } from './key-changes';
 import { list } from './listing';
 import { LiveKeys } from './index/live-keys';
-import { MOST_KEYS_MIB, MOST_TOLD_RANGES_KIB } from '../etcd/limits';
+import { MAX_KEYS_MIB, MAX_REPORTED_RANGES_KIB } from '../etcd/limits';
 import { kibOf, mergeRanges } from '../etcd/ranges';
 import { orCancelled } from '../etcd/signals';
 import { allKeys, type KeySource, type Missed, type OtherHistory } from './source/source';
@@ -23,10 +23,10 @@ type Scope = KeysStatus['scope'];
 const WAITS_MS = [500, 1000, 2000, 5000] as const;
 
 /** A restore overtakes one listing, or two. More in a row are reported. */
-const MOST_OVERTAKEN = 2;
+const MAX_OVERTAKEN = 2;
 
 /** A larger list is not compared with the cluster's when its watch resumes. */
-const MOST_COMPARED = { keys: 1000, bytes: 64 * 1024 };
+const MAX_COMPARED = { keys: 1000, bytes: 64 * 1024 };
 
 /** Ranges that a user may read, at most; each takes a watch. */
 const MAX_RANGES = 100;
@@ -58,9 +58,9 @@ export class Keyspace implements Disposable {
   /** While a revision is half applied, the status keeps the count of the last whole one. */
   #isMidRevision = false;
 
-  /** `mostMib`: what the keys may take up, in MiB. With more it fails with KEYS_TOO_LARGE, and keeps those it has. */
-  constructor(source: KeySource, log: Log, mostMib = MOST_KEYS_MIB) {
-    this.keys = new LiveKeys(mostMib);
+  /** `maxMib`: what the keys may take up, in MiB. With more it fails with KEYS_TOO_LARGE, and keeps those it has. */
+  constructor(source: KeySource, log: Log, maxMib = MAX_KEYS_MIB) {
+    this.keys = new LiveKeys(maxMib);
     this.#source = source;
     this.#log = log;
     const reload = () => this.reload();
@@ -109,7 +109,7 @@ export class Keyspace implements Disposable {
         const ranges = scope.kind === 'all' ? [allKeys] : scope.ranges;
         const revision = await this.#list(scope, ranges, signal, failures > 0);
         overtaken = revision === null ? overtaken + 1 : 0;
-        if (overtaken > MOST_OVERTAKEN) throw new Failure('HISTORY_UNSTEADY', {});
+        if (overtaken > MAX_OVERTAKEN) throw new Failure('HISTORY_UNSTEADY', {});
         // Nobody has followed the open keys since the failure, and their reads may have failed, too.
         if (revision !== null && failures > 0) this.#changes.tellUnknown(revision);
         // Keys that can be listed and not watched have failed as well.
@@ -178,10 +178,10 @@ export class Keyspace implements Disposable {
     followed: () => void,
   ): Promise<void> {
     this.#tell({ phase: { kind: 'live' }, revision: String(listed) });
-    this.#changes.all.tell(null);
+    this.#changes.all.emit(null);
     let latest = listed;
     let wasLost = false;
-    const following = new Following(this.#source, ranges, listed + 1n, {
+    const following = new RangeWatch(this.#source, ranges, listed + 1n, {
       event: (event) => {
         if (event.kind === 'put') this.keys.insert(event.key);
         else this.keys.delete(event.key);
@@ -214,9 +214,9 @@ export class Keyspace implements Disposable {
   #resumed([range, ...more]: readonly KeyRange[], revision: bigint, signal: AbortSignal): void {
     this.#changes.tellResumed(revision);
     const { index } = this.keys;
-    if (!range || more.length > 0 || this.#isMidRevision || index.size > MOST_COMPARED.keys) return;
+    if (!range || more.length > 0 || this.#isMidRevision || index.size > MAX_COMPARED.keys) return;
     const views = Array.from({ length: index.size }, (_, at) => index.view(at));
-    if (views.reduce((sum, { length }) => sum + length, 0) > MOST_COMPARED.bytes) return;
+    if (views.reduce((sum, { length }) => sum + length, 0) > MAX_COMPARED.bytes) return;
     void this.#source.checkKeys(
       range,
       revision,
@@ -237,9 +237,9 @@ export class Keyspace implements Disposable {
       const ranges = mergeRanges(await this.#source.granted(user));
       const [count, limit] = [ranges.length, MAX_RANGES];
       if (count > limit) return new Failure('TOO_MANY_GRANTS', { user, of: 'ranges', count, limit });
-      const [kib, mostKib] = [kibOf(ranges), MOST_TOLD_RANGES_KIB];
-      if (kib > mostKib)
-        return new Failure('TOO_MANY_GRANTS', { user, of: 'size', count: kib, limit: mostKib });
+      const [kib, maxKib] = [kibOf(ranges), MAX_REPORTED_RANGES_KIB];
+      if (kib > maxKib)
+        return new Failure('TOO_MANY_GRANTS', { user, of: 'size', count: kib, limit: maxKib });
       return count > 0 ? { kind: 'granted', user, ranges } : null;
     } catch (failure) {
       return failure instanceof Failure && failure.code === 'TOO_MANY_GRANTS' ? failure : null;
@@ -255,7 +255,7 @@ export class Keyspace implements Disposable {
     // To find out whether the keys fit by now, the cluster would have to send them all.
     if (failure.code === 'KEYS_TOO_LARGE') await aborted(signal);
     else if (isAccessDenied(failure.code) || isMisconfigured(failure.code) || refusals.has(failure.code))
-      await pause(refusedWait(failures), signal);
+      await pause(refusalBackoffMs(failures), signal);
     else await pause(WAITS_MS[Math.min(failures, WAITS_MS.length - 1)] ?? 0, signal);
   }
 

@@ -3,7 +3,7 @@ import type { LiveKeys } from './index/live-keys';
 import { endOf } from '../etcd/ranges';
 import { linkedAbort } from '../etcd/signals';
 import { Reconcile } from './reconcile';
-import { Breather } from '../base/pace/slices';
+import { EventLoopYielder } from '../base/scheduling/slices';
 import type { KeyPage } from '../etcd/calls/key-pages';
 import { allKeys, type KeySource } from './source/source';
 
@@ -31,20 +31,20 @@ export async function list(
   ranges: readonly KeyRange[],
   { signal, progress }: ListingOptions,
 ): Promise<bigint> {
-  const breather = new Breather();
+  const yielder = new EventLoopYielder();
   let revision: bigint | null = null;
   let loaded = 0;
 
-  const breathe = async () => {
+  const yieldNow = async () => {
     keys.tell();
-    await breather.breathe(signal);
+    await yielder.yieldNow(signal);
   };
   const clearRest = async (reconcile: Reconcile) => {
-    while (!reconcile.clearRest()) if (breather.isDue) await breathe();
+    while (!reconcile.clearRest()) if (yielder.isDue) await yieldNow();
   };
   const takeEach = async (run: Iterable<Uint8Array>, reconcile: Reconcile) => {
     for (const key of run) {
-      while (!reconcile.clearBefore(key)) if (breather.isDue) await breathe();
+      while (!reconcile.clearBefore(key)) if (yielder.isDue) await yieldNow();
       reconcile.take(key);
     }
   };
@@ -52,9 +52,9 @@ export async function list(
     for (const run of page.runs()) {
       if (!reconcile.takeAtOnce(run)) await takeEach(run, reconcile);
       loaded += run.count;
-      if (!breather.isDue) continue;
+      if (!yielder.isDue) continue;
       progress({ loaded, total, revision: page.revision });
-      await breathe();
+      await yieldNow();
     }
     progress({ loaded, total, revision: page.revision });
     keys.tell();
@@ -81,7 +81,7 @@ export async function list(
   return revision ?? 0n;
 }
 
-/** So many ranges are looked into at once. */
+/** How many ranges are read at a time. */
 const AT_ONCE = 8;
 
 /**

@@ -1,9 +1,9 @@
 import type { Counted, KeyFolder, KeyRange, PrefixRemovalScope } from '@shared/contract/keys';
 import { Failure } from '../base/failure';
-import { Damaged } from '../etcd/fields';
+import { MalformedMessage } from '../etcd/fields';
 import type { RangeResponse } from '../etcd/gen/kv_pb';
-import type { EtcdClient } from '../etcd/links/client';
-import { meantFor } from '../etcd/meant';
+import type { EtcdClient } from '../etcd/client/client';
+import { expectedClusterOf } from '../etcd/expected-cluster';
 import { nextKey } from '../etcd/ranges';
 import { fewerThan, isSmallestPage, isTooLarge, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
@@ -56,13 +56,13 @@ export async function removeInBatches(
   { signal, deleted }: RemovalReport,
 ): Promise<{ readonly deleted: number; readonly left: number }> {
   const upTo = scope === 'existing' ? BigInt(confirmed.revision) : null;
-  const ofCluster = meantFor(confirmed);
+  const ofCluster = expectedClusterOf(confirmed);
   let reached = BigInt(confirmed.revision);
   /** A key of the last batch. When it is there again, somebody has put it, or the cluster was restored. */
   let gone: Uint8Array | null = null;
   let count = 0;
   let pagesLeft = 2 * confirmed.count + SPARE_PAGES;
-  let mostKeys = PAGE;
+  let maxKeys = PAGE;
   deleted(count);
 
   /** A deleted key that is back and older than its deletion shows a restore, even one that compacted the landmarks. */
@@ -107,23 +107,23 @@ export async function removeInBatches(
   /** Halves the batches where newer keys keep appearing; what fails alone is newer itself. So it always ends. */
   async function removeWithin(whole: KeyRange, batch: number): Promise<void> {
     let { key } = whole;
-    for (let limit = Math.min(BATCH, mostKeys); ;) {
-      if (pagesLeft-- === 0) throw unreadable(new Damaged('more'), client);
+    for (let limit = Math.min(BATCH, maxKeys); ;) {
+      if (pagesLeft-- === 0) throw unreadable(new MalformedMessage('more'), client);
       const request = { key, rangeEnd: whole.rangeEnd, keysOnly: true, limit: BigInt(limit) };
       const askedAt = performance.now();
       const page = await range(client, request, {
         deadlineMs: PREFIX_DEADLINE_MS,
-        stretches: isSmallestPage(limit),
+        extendsDeadline: isSmallestPage(limit),
         signal,
         ...ofCluster,
       }).catch((error: unknown) => {
         if (isSmallestPage(limit) || !isTooLarge(error)) throw error;
       });
       if (!page) {
-        limit = mostKeys = fewerThan(limit);
+        limit = maxKeys = fewerThan(limit);
         continue;
       }
-      limit = Math.min(nextLimit(limit, performance.now() - askedAt), mostKeys);
+      limit = Math.min(nextLimit(limit, performance.now() - askedAt), maxKeys);
       // A read is repeated when its connection breaks, so another history may have sent this page.
       await checkHistory(client, signal);
       const spans = upTo === null ? allSpans(page, whole, batch) : spansUpTo(page, upTo, batch);

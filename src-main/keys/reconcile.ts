@@ -1,5 +1,5 @@
 import type { KeyRange } from '@shared/contract/keys';
-import type { KeyRun } from '../base/memory/key-run';
+import type { KeyRun } from '../base/bytes/key-run';
 import type { LiveKeys } from './index/live-keys';
 import { endOf } from '../etcd/ranges';
 

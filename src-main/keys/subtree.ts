@@ -1,7 +1,7 @@
 import { prefixEnd } from '@shared/bytes';
 import { type KeyValue, MAX_SUBTREE, type SubtreeEdit, type SubtreeKey } from '@shared/contract/keys';
-import type { EtcdctlCommand } from '../base/recorder';
-import { operation, quoted } from '../base/txn-text';
+import type { EtcdctlCommand } from '../base/etcdctl/recorder';
+import { operation, quoted } from '../base/etcdctl/txn-text';
 import {
   type Compare,
   deleteOperation,
@@ -12,14 +12,14 @@ import {
   unchangedSince,
 } from '../etcd/calls/kv';
 import { readSmallRange } from '../etcd/calls/small-range';
-import type { CallOptions } from '../etcd/links/call-options';
-import type { EtcdClient } from '../etcd/links/client';
-import { meantFor } from '../etcd/meant';
+import type { CallOptions } from '../etcd/client/call-options';
+import type { EtcdClient } from '../etcd/client/client';
+import { expectedClusterOf } from '../etcd/expected-cluster';
 import { asKeyValue } from './edits';
 import { some } from './folder';
 
 /** Pages are small, because each value may have megabytes. */
-const BOUNDS = { ...MAX_SUBTREE, pages: { first: 2, most: 32 } };
+const BOUNDS = { ...MAX_SUBTREE, pages: { first: 2, max: 32 } };
 
 /** The keys below a prefix at one revision; null as soon as they are beyond `MAX_SUBTREE`. KEY_EMPTY. */
 export async function readSubtree(
@@ -77,7 +77,7 @@ export async function writeSubtree(
   const success = edit.changes.map(({ key, value, modRevision }) =>
     value ? putOperation({ key, value, ignoreLease: modRevision !== '0' }) : deleteOperation({ key }),
   );
-  const { succeeded } = await txn(client, { compare, success }, { ...options, ...meantFor(edit) });
+  const { succeeded } = await txn(client, { compare, success }, { ...options, ...expectedClusterOf(edit) });
   return { saved: succeeded };
 }
 

@@ -4,7 +4,7 @@ import { toDisposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
 import type { Live } from '../base/live';
-import type { Lent } from '../base/shared';
+import type { Held } from '../base/ref-counted';
 import type { Keyspace } from './keyspace';
 import { TreeView } from './tree/tree-view';
 
@@ -19,7 +19,7 @@ export class Trees {
   /** Opens a tree as a list. Disposing of the list closes the tree and releases the keyspace. */
   open(
     { tree: name, ...options }: TreeQuery,
-    { value: keyspace, ...lent }: Lent<Keyspace>,
+    { value: keyspace, ...lent }: Held<Keyspace>,
   ): ListSource<TreeRow> {
     const tree = new TreeView(keyspace.keys, options);
     const told = tree.onChange(() => this.#tell(name));
@@ -72,6 +72,6 @@ export class Trees {
   }
 
   #tell(name: string): void {
-    this.#listeners.get(name)?.tell();
+    this.#listeners.get(name)?.emit();
   }
 }

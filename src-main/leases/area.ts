@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { AttachedKey, LeaseRow } from '@shared/contract/leases';
 import type { Log } from '../base/log';
-import type { Recorder } from '../base/recorder';
+import type { Recorder } from '../base/etcdctl/recorder';
 import type { Connections } from '../connections/connections';
 import { orCancelled } from '../etcd/signals';
 import type { Jobs } from '../jobs/jobs';

@@ -3,8 +3,8 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
 import { pause } from '../base/live';
-import { restAfter } from '../base/pace/backoff';
-import { sortedInSlices } from '../base/pace/slices';
+import { cooldownMs } from '../base/scheduling/backoff';
+import { sortedInSlices } from '../base/scheduling/slices';
 import type { ConnectionLeases } from './connection-leases';
 import { failureOf } from '../base/failure';
 import { countWait } from './schedule';
@@ -58,7 +58,7 @@ export class AttachedKeys implements ListSource<AttachedKey> {
 
   async #keepUp(signal: AbortSignal): Promise<void> {
     for (let tookMs = 0; ;) {
-      await pause(Math.max(AGAIN_MS, countWait(this.#keys, 0) / 2, restAfter(tookMs)), signal);
+      await pause(Math.max(AGAIN_MS, countWait(this.#keys, 0) / 2, cooldownMs(tookMs)), signal);
       if (signal.aborted) return;
       const askedAt = performance.now();
       try {
@@ -79,7 +79,7 @@ export class AttachedKeys implements ListSource<AttachedKey> {
     if (isSame) return;
     this.#keys = keys;
     this.#version++;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }
 

@@ -4,11 +4,11 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { Live } from '../base/live';
 import { type Log, silentLog } from '../base/log';
-import { Shared } from '../base/shared';
+import { RefCounted } from '../base/ref-counted';
 import { hexId } from '../etcd/ids';
 import { type Asked, renewedExpiry } from './expiry';
 import { KeepAlive, type KeepAliveOptions } from './keep-alive';
-import { LeaseBook } from './lease-book';
+import { LeaseTracker } from './lease-tracker';
 import type { LeaseSource } from './source';
 
 /** How long data is kept after the last window left, for one that comes back. Milliseconds. */
@@ -18,7 +18,7 @@ const LINGER_MS = 10_000;
 export class ConnectionLeases implements Disposable {
   readonly #keepAlives = new Map<bigint, KeepAlive>();
   readonly #listeners = new Listeners();
-  readonly #book = new Shared(() => this.#open(), LINGER_MS);
+  readonly #tracker = new RefCounted(() => this.#open(), LINGER_MS);
 
   constructor(
     readonly source: LeaseSource,
@@ -30,14 +30,14 @@ export class ConnectionLeases implements Disposable {
   ) {}
 
   /** Keeps the data up to date until the result is disposed of. */
-  hold(): { readonly book: LeaseBook } & Disposable {
-    const { value, ...held } = this.#book.hold();
-    return { book: value.book, ...held };
+  hold(): { readonly tracker: LeaseTracker } & Disposable {
+    const { value, ...held } = this.#tracker.hold();
+    return { tracker: value.tracker, ...held };
   }
 
   /** The status; the leases are listed as long as it has listeners. */
   get status(): Live<LeasesStatus> {
-    return this.#book.live(
+    return this.#tracker.live(
       () => this.#status(),
       (listener) => this.onChange(listener),
     );
@@ -54,16 +54,16 @@ export class ConnectionLeases implements Disposable {
 
   /** A lease was granted or renewed for its full `ttl`. */
   renewed(id: bigint, ttl: number, asked: Asked): void {
-    this.#book.value?.book.hear(id, asked, renewedExpiry(ttl, asked), ttl);
+    this.#tracker.value?.tracker.hear(id, asked, renewedExpiry(ttl, asked), ttl);
   }
 
   /** The details have read the keys of a lease, so its row shows the same count. */
   counted(id: bigint, keys: readonly Uint8Array[], asked: Asked): void {
-    this.#book.value?.book.hearKeys(id, keys, asked);
+    this.#tracker.value?.tracker.hearKeys(id, keys, asked);
   }
 
   ended(id: bigint): void {
-    this.#book.value?.book.hearEnd(id);
+    this.#tracker.value?.tracker.hearEnd(id);
   }
 
   /** Keeps renewing a lease that was just renewed for `ttl` seconds. Calls `failed` when renewals begin to fail, and when they end. */
@@ -102,36 +102,42 @@ export class ConnectionLeases implements Disposable {
   async dispose(): Promise<void> {
     for (const keepAlive of this.#keepAlives.values()) keepAlive.dispose();
     this.#keepAlives.clear();
-    await this.#book.dispose();
+    await this.#tracker.dispose();
     this.#listeners.clear();
   }
 
   #status(): LeasesStatus {
-    const book = this.#book.value?.book;
+    const tracker = this.#tracker.value?.tracker;
     return {
-      ...(book?.status ?? { phase: { kind: 'loading' }, count: 0, unread: 0, newLeaderAt: null, ranOut: [] }),
+      ...(tracker?.status ?? {
+        phase: { kind: 'loading' },
+        count: 0,
+        unread: 0,
+        newLeaderAt: null,
+        ranOut: [],
+      }),
       keepAlives: [...this.#keepAlives].map(([id, { state }]) => ({ id: hexId(id), state })),
     };
   }
 
   #open() {
     const gone = (id: bigint) => this.#keepAlives.get(id)?.hurry();
-    const book = new LeaseBook({ source: this.source, clock: this.clock, gone });
+    const tracker = new LeaseTracker({ source: this.source, clock: this.clock, gone });
     const changed = () => this.#changed();
-    const first = book.phase.onChange(() => {
-      const phase = book.phase.value;
+    const first = tracker.phase.onChange(() => {
+      const phase = tracker.phase.value;
       void first.dispose();
       this.listed(phase.kind === 'failing' ? phase.failure : null);
     });
-    const told = [book.onChange(changed), book.phase.onChange(changed), first];
+    const told = [tracker.onChange(changed), tracker.phase.onChange(changed), first];
     const dispose = () => {
       for (const each of told) void each.dispose();
-      book.dispose();
+      tracker.dispose();
     };
-    return { book, dispose };
+    return { tracker, dispose };
   }
 
   #changed(): void {
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }

@@ -1,9 +1,9 @@
 import { hash } from 'node:crypto';
 import { isFailure } from '../base/failure';
-import { Breather } from '../base/pace/slices';
+import { EventLoopYielder } from '../base/scheduling/slices';
 
 /** Each lease takes a call that the leader answers. */
-const MOST_LEASES = 5000;
+const MAX_LEASES = 5000;
 const AT_A_TIME = 8;
 
 /** Some keys: their number, and a checksum of their names that does not depend on their order. */
@@ -12,12 +12,12 @@ export interface Counted {
   readonly checksum: number;
 }
 
-/** Counts keys, in slices. The checksum has 32 bits, so it notices accidents, not forgeries. */
+/** Counts keys, in slices. The checksum has 32 bits and is not cryptographic. */
 export async function counted(keys: readonly Uint8Array[]): Promise<Counted> {
-  const breather = new Breather();
+  const yielder = new EventLoopYielder();
   let checksum = 0;
   for (const key of keys) {
-    if (breather.isDue) await breather.breathe();
+    if (yielder.isDue) await yielder.yieldNow();
     checksum = (checksum + hash('sha256', key, 'buffer').readUInt32BE()) >>> 0;
   }
   return { keys: keys.length, checksum };
@@ -29,7 +29,7 @@ export async function countAll(
   count: (id: bigint) => Promise<Counted | null>,
 ): Promise<Counted & { isAll: boolean }> {
   const counts: (Counted | null)[] = [];
-  for (const left = ids.slice(0, MOST_LEASES); left.length > 0;) {
+  for (const left = ids.slice(0, MAX_LEASES); left.length > 0;) {
     const some = left.splice(0, AT_A_TIME).map((id) => count(id).catch(noneIfEnded));
     counts.push(...(await Promise.all(some)));
   }

@@ -1,9 +1,9 @@
-import { eachInSlices } from '../base/pace/slices';
+import { eachInSlices } from '../base/scheduling/slices';
 import type { TrackedLease } from './tracked-lease';
 
 /** For this long after a grant or an end, a listing may still lack the lease or contain it. Milliseconds. */
 export const LAG_MS = 500;
-const LONGEST_MS = 30_000;
+const MAX_MS = 30_000;
 
 /**
  * The leases that ended lately, which a member that lags may still list. A lease that keeps being listed but is never
@@ -16,7 +16,7 @@ export class EndedLeases {
 
   add(id: bigint, lease: TrackedLease | undefined, now: number): void {
     const before = lease?.grantedTtl === null ? this.#ignoredMs.get(lease) : undefined;
-    const forMs = before === undefined ? LAG_MS : Math.min(2 * before, LONGEST_MS);
+    const forMs = before === undefined ? LAG_MS : Math.min(2 * before, MAX_MS);
     this.#ended.set(id, { until: now + forMs, forMs });
   }
 

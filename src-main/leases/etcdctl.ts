@@ -1,5 +1,5 @@
 import { signedLeaseId } from '@shared/lease-id';
-import type { EtcdctlCommand } from '../base/recorder';
+import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 
 /* The etcdctl commands of actions on leases. IDs are hex. */
 
@@ -13,7 +13,7 @@ export function grantCommand(ttl: number, id: string | null): EtcdctlCommand {
   const words = ['lease', 'grant'];
   return id === null
     ? { words, args: [String(ttl)] }
-    : { words, args: [String(ttl), idArg(id)], hindrance: 'chosenId' };
+    : { words, args: [String(ttl), idArg(id)], caveat: 'chosenId' };
 }
 
 /** etcdctl lists IDs only. */

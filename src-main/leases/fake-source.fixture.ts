@@ -19,7 +19,7 @@ export class FakeLeases implements LeaseSource {
   readonly asked: { readonly id: bigint; readonly keys: boolean }[] = [];
   listed = 0;
   underWay = 0;
-  mostUnderWay = 0;
+  maxUnderWay = 0;
   term = 1n;
   /** Whether it lists leases as a leader does. */
   isByEnd = false;
@@ -111,7 +111,7 @@ export class FakeLeases implements LeaseSource {
 
   /** Computed after half of the latency, as a real server would. */
   async #answer<T>(answer: () => T, signal: AbortSignal | undefined): Promise<T> {
-    this.mostUnderWay = Math.max(this.mostUnderWay, ++this.underWay);
+    this.maxUnderWay = Math.max(this.maxUnderWay, ++this.underWay);
     try {
       await pass(this.latencyMs / 2);
       if (this.failure) throw this.failure;

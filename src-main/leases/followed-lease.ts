@@ -3,12 +3,12 @@ import { type Disposable, toDisposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import type { ConnectionLeases } from './connection-leases';
 import { expectedAt } from './expiry';
-import type { LeaseBook } from './lease-book';
+import type { LeaseTracker } from './lease-tracker';
 import { rowOf } from './row';
 
 /** One lease, kept up to date while it has listeners, which are called only when the lease itself changes. */
 export function followedLease(leases: ConnectionLeases, id: bigint): Live<LeaseState> {
-  let following: LeaseBook | null = null;
+  let following: LeaseTracker | null = null;
   let wasHere = false;
 
   const value = (): LeaseState => {
@@ -31,9 +31,9 @@ export function followedLease(leases: ConnectionLeases, id: bigint): Live<LeaseS
     },
     onChange: (listener): Disposable => {
       const held = leases.hold();
-      following = held.book;
+      following = held.tracker;
       const viewer = {};
-      held.book.look(viewer, [id]);
+      held.tracker.look(viewer, [id]);
       let seen = look();
       const told = leases.onChange(() => {
         const now = look();
@@ -43,7 +43,7 @@ export function followedLease(leases: ConnectionLeases, id: bigint): Live<LeaseS
       });
       return toDisposable(() => {
         void told.dispose();
-        held.book.look(viewer, []);
+        held.tracker.look(viewer, []);
         void held.dispose();
       });
     },

@@ -164,7 +164,7 @@ it('another history ends the renewals at once', async () => {
   vi.spyOn(source, 'keepAlive').mockRejectedValue(
     new Failure('OTHER_CLUSTER', { endpoint: 'e', action: 'LeaseKeepAlive' }),
   );
-  source.otherHistories.tell();
+  source.otherHistories.emit();
   await pass(1);
   expect(keepAlive.state.kind).toBe('ended');
 });
@@ -173,7 +173,7 @@ it('a new sign-in renews at once', async () => {
   source.failure = new Failure('AUTH_REQUIRED', { endpoint: 'x' });
   await pass(2100);
   source.failure = null;
-  source.reconnects.tell();
+  source.reconnects.emit();
   await pass(10);
   expect(renewals).toBe(1);
 });

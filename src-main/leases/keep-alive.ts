@@ -4,12 +4,12 @@ import type { KeepAliveState } from '@shared/contract/leases';
 import { causeText, Failure, failureOf } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
-import { Backoff, refusedWait } from '../base/pace/backoff';
-import { rest } from '../base/pace/rest';
+import { Backoff, refusalBackoffMs } from '../base/scheduling/backoff';
+import { sleepUntilWoken } from '../base/scheduling/sleep';
 import type { Log } from '../base/log';
 import { renewUntilAnswered } from '../etcd/calls/lease';
 import { hexId } from '../etcd/ids';
-import type { Meant } from '../etcd/meant';
+import type { ExpectedCluster } from '../etcd/expected-cluster';
 import type { Asked } from './expiry';
 import { renewalWait } from './schedule';
 import type { LeaseSource } from './source';
@@ -67,8 +67,8 @@ export class KeepAlive implements Disposable {
   hurry(): void {
     const time = this.#options.clock();
     if (time < this.#nextHurryAt) return;
-    this.#nextHurryAt = time + refusedWait(this.#hurries++);
-    this.#hurried.tell();
+    this.#nextHurryAt = time + refusalBackoffMs(this.#hurries++);
+    this.#hurried.emit();
   }
 
   dispose(): void {
@@ -82,14 +82,14 @@ export class KeepAlive implements Disposable {
     // By the time of day, because the monotonic clock stands still while the machine sleeps.
     let renewedOn = Date.now();
     let refused = 0;
-    const meant = this.#options.source.present();
+    const expected = this.#options.source.present();
     await this.#untilDue(ttl, renewedAt);
     const backoff = new Backoff();
     while (!signal.aborted) {
       const { id, clock, renewed, log } = this.#options;
       const askedAt = clock();
       try {
-        ttl = await this.#renew(ttl, meant);
+        ttl = await this.#renew(ttl, expected);
         if (isAborted(signal)) return;
         renewed(ttl, { askedAt, answeredAt: clock() });
         [renewedAt, renewedOn, refused] = [askedAt, Date.now(), 0];
@@ -117,7 +117,7 @@ export class KeepAlive implements Disposable {
         }
         this.#noteTrying(failure);
         const waitMs = isRefused
-          ? Math.min(refusedWait(refused++), leftMs / 2)
+          ? Math.min(refusalBackoffMs(refused++), leftMs / 2)
           : Math.min(backoff.next(), renewalWait(ttl) / 10);
         await this.#pause(Math.max(AGAIN_MS, waitMs));
       }
@@ -131,17 +131,17 @@ export class KeepAlive implements Disposable {
   }
 
   /** Returns the new TTL. Throws LEASE_NOT_RENEWED, and whatever the source throws. */
-  async #renew(ttl: number, meant: Meant): Promise<number> {
+  async #renew(ttl: number, expected: ExpectedCluster): Promise<number> {
     const { source, id } = this.#options;
     const { signal } = this.#end;
     const seconds = await renewUntilAnswered(
-      (over) => source.keepAlive(id, over, meant),
+      (over) => source.keepAlive(id, over, expected),
       renewalWait(ttl),
       signal,
     );
     if (seconds >= ttl) return seconds;
     // Each member raises a TTL to a minimum that follows its election timeout, so the same lease can get shorter.
-    const { grantedTtl } = await source.timeToLive(id, { ...meant, keys: false, signal });
+    const { grantedTtl } = await source.timeToLive(id, { ...expected, keys: false, signal });
     if (seconds >= grantedTtl) return seconds;
     throw new Failure('LEASE_NOT_RENEWED', { seconds });
   }
@@ -161,7 +161,7 @@ export class KeepAlive implements Disposable {
   /** A new password may save the lease, and another history should end it now, not minutes later. */
   #pause(ms: number): Promise<void> {
     const { source } = this.#options;
-    return rest(
+    return sleepUntilWoken(
       ms,
       this.#end.signal,
       (wake) => source.onReconnect(wake),

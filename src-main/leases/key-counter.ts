@@ -1,4 +1,4 @@
-import { Allowance } from '../base/allowance';
+import { RateLimiter } from '../base/rate-limiter';
 import type { LeaseLife } from '../etcd/calls/lease';
 import { isOverLimit } from '../etcd/calls/value-pages';
 import { AGAIN_MS } from './schedule';
@@ -14,9 +14,9 @@ const BYTES_AS_KEY = 200;
 /** A failed call does not say how much it carried. These are its assumed costs, in keys. */
 const COST = { notSmall: 5000, largeFailed: 50_000 } as const;
 
-/** Counts the keys of leases within one allowance for all of them. etcd counts them only by sending them all. */
+/** Counts the keys of leases under one shared rate limit. etcd counts them only by sending them all. */
 export class KeyCounter {
-  readonly #allowance: Allowance;
+  readonly #limiter: RateLimiter;
   readonly #large = new WeakSet<TrackedLease>();
   #restsUntil = -Infinity;
 
@@ -24,7 +24,7 @@ export class KeyCounter {
     private readonly source: LeaseSource,
     private readonly clock: () => number,
   ) {
-    this.#allowance = new Allowance(BURST, 1000 / RATE, clock);
+    this.#limiter = new RateLimiter(BURST, 1000 / RATE, clock);
   }
 
   /** When the keys of a lease may be counted next. Leases that were never counted go first. */
@@ -39,7 +39,7 @@ export class KeyCounter {
       const life = await this.source.timeToLive(lease.id, {
         keys: true,
         signal,
-        mostBytes: isLarge ? LARGE : SMALL,
+        maxBytes: isLarge ? LARGE : SMALL,
       });
       this.#spend(life.keys.reduce((sum, { length }) => sum + 1 + length / BYTES_AS_KEY, 0));
       return life;
@@ -53,7 +53,7 @@ export class KeyCounter {
   }
 
   #spend(keys: number): void {
-    const waitMs = this.#allowance.spend(keys);
+    const waitMs = this.#limiter.spend(keys);
     if (waitMs > 0) this.#restsUntil = this.clock() + waitMs;
   }
 }

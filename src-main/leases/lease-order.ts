@@ -1,12 +1,12 @@
 import type { LeasesQuery } from '@shared/contract/leases';
-import { eachInSlices, sortedInSlices } from '../base/pace/slices';
+import { eachInSlices, sortedInSlices } from '../base/scheduling/slices';
 import { expectedAt } from './expiry';
-import type { LeaseBook } from './lease-book';
+import type { LeaseTracker } from './lease-tracker';
 import type { TrackedLease } from './tracked-lease';
 
 export type LeaseOrder = Pick<LeasesQuery, 'sort' | 'descending' | 'search'>;
 
-/** So many leases are sorted within a slice of the event loop. */
+/** This many leases are sorted within a slice of the event loop. */
 const SORTED_AT_ONCE = 4000;
 
 /**
@@ -14,7 +14,7 @@ const SORTED_AT_ONCE = 4000;
  * that promise rejects as `signal` does.
  */
 export function ordered(
-  { leases, byEnd }: Pick<LeaseBook, 'leases' | 'byEnd'>,
+  { leases, byEnd }: Pick<LeaseTracker, 'leases' | 'byEnd'>,
   order: LeaseOrder,
   finds: (lease: TrackedLease) => boolean,
   signal: AbortSignal,

@@ -107,7 +107,7 @@ describe('a list of leases', () => {
     await view.dispose();
   });
 
-  it('has what is in sight asked for, also after the order changed', async () => {
+  it('has what is in view asked for, also after the order changed', async () => {
     const view = open();
     // As a window's stream does.
     view.onChange(() => view.length);

@@ -1,11 +1,11 @@
-import { type LeaseRow, MAX_SIGHT } from '@shared/contract/leases';
+import { type LeaseRow, MAX_VISIBLE } from '@shared/contract/leases';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { ListSource } from '../base/list';
 import { pause } from '../base/live';
-import type { Meant } from '../etcd/meant';
+import type { ExpectedCluster } from '../etcd/expected-cluster';
 import type { ConnectionLeases } from './connection-leases';
-import type { LeaseBook } from './lease-book';
+import type { LeaseTracker } from './lease-tracker';
 import { type LeaseOrder, ordered } from './lease-order';
 import { rowOf } from './row';
 import { type LeaseSearch, readLeaseSearch } from './search';
@@ -15,7 +15,7 @@ import type { TrackedLease } from './tracked-lease';
 const SHARE = 10;
 /** The shortest pause between two searches for keys. Milliseconds. */
 const KEYS_AGAIN_MS = 2000;
-/** Rows count as in sight once the list has stood still for so long, so that those flying by cost no call. Milliseconds. */
+/** Rows count as in view once the list has stood still for so long, so that those flying by cost no call. Milliseconds. */
 const STILL_MS = 120;
 
 interface SortBegun {
@@ -24,12 +24,12 @@ interface SortBegun {
   readonly unsearched: number;
 }
 
-/** The leases of a connection in an order, as a live list. Rows in sight, as set by `look`, are kept up to date. */
+/** The leases of a connection in an order, as a live list. Rows in view, as set by `look`, are kept up to date. */
 export class LeaseView implements ListSource<LeaseRow> {
   readonly dropped = 0;
   readonly #leases: ConnectionLeases;
   readonly #order: LeaseOrder;
-  readonly #held: { readonly book: LeaseBook } & Disposable;
+  readonly #held: { readonly tracker: LeaseTracker } & Disposable;
   readonly #told: Disposable;
   readonly #listeners = new Listeners();
   readonly #ended: () => void;
@@ -40,14 +40,14 @@ export class LeaseView implements ListSource<LeaseRow> {
   #shown: readonly TrackedLease[] = [];
   #unsearched = 0;
   #version = 0;
-  /** The book's arrangement that was sorted last; null when the search has found other leases since. */
+  /** The tracker's arrangement that was sorted last; null when the search has found other leases since. */
   #arrangement: number | null = null;
   /** A sort in slices that is under way. */
   #sorting: Promise<void> | null = null;
   /** The pause after a long sort. */
   #resting: NodeJS.Timeout | null = null;
   #scrolling: NodeJS.Timeout | null = null;
-  #sight: { readonly from: number; readonly to: number } = { from: 0, to: 0 };
+  #visibleRange: { readonly from: number; readonly to: number } = { from: 0, to: 0 };
   /** Resolves when the list has what is known so far. Rejects when a search for keys fails. */
   readonly ready: Promise<void>;
 
@@ -59,17 +59,21 @@ export class LeaseView implements ListSource<LeaseRow> {
     const search = readLeaseSearch(order.search);
     this.#finds = search.kind === 'key' ? () => false : search.finds;
     this.#isByTtl = search.kind === 'ttl';
-    this.#ttls = this.#isByTtl || order.sort === 'granted' ? this.#held.book.readTtls() : null;
+    this.#ttls = this.#isByTtl || order.sort === 'granted' ? this.#held.tracker.readTtls() : null;
     this.#told = leases.onChange(() => this.#tell());
     this.ready = this.#open(search);
   }
 
   /** The leases that it shows now, the cluster and history that they belong to, and how many others its search could not look at. */
-  get listed(): { readonly ids: readonly bigint[]; readonly meant: Meant; readonly unsearched: number } {
+  get listed(): {
+    readonly ids: readonly bigint[];
+    readonly expected: ExpectedCluster;
+    readonly unsearched: number;
+  } {
     this.#refresh();
     return {
       ids: this.#shown.flatMap(({ id, isGone }) => (isGone ? [] : id)),
-      meant: this.#held.book.listedFrom,
+      expected: this.#held.tracker.listedFrom,
       unsearched: this.#unsearched,
     };
   }
@@ -91,15 +95,15 @@ export class LeaseView implements ListSource<LeaseRow> {
       .map((lease) => rowOf(lease, this.#leases.keepAliveOf(lease.id), at));
   }
 
-  /** Declares that rows `[from, to)` are in sight from now on. */
+  /** Declares that rows `[from, to)` are in view from now on. */
   look(from: number, to: number): void {
-    this.#sight = { from, to: Math.min(to, from + MAX_SIGHT) };
+    this.#visibleRange = { from, to: Math.min(to, from + MAX_VISIBLE) };
     this.#refresh();
     if (this.#scrolling) clearTimeout(this.#scrolling);
-    else this.#tellSight();
+    else this.#reportVisible();
     this.#scrolling = setTimeout(() => {
       this.#scrolling = null;
-      this.#tellSight();
+      this.#reportVisible();
     }, STILL_MS);
   }
 
@@ -120,7 +124,7 @@ export class LeaseView implements ListSource<LeaseRow> {
     for (const timer of [this.#resting, this.#scrolling]) if (timer) clearTimeout(timer);
     this.#listeners.clear();
     this.#ended();
-    this.#held.book.look(this, []);
+    this.#held.tracker.look(this, []);
     await this.#ttls?.dispose();
     await this.#told.dispose();
     await this.#held.dispose();
@@ -136,9 +140,9 @@ export class LeaseView implements ListSource<LeaseRow> {
   async #findKeys(prefix: Uint8Array): Promise<void> {
     const ids = await this.#leases.source.ofKeys(prefix, this.#end.signal);
     const { clusterId, epoch } = this.#leases.source.present();
-    const { book } = this.#held;
+    const { tracker } = this.#held;
     this.#finds = ({ id }) =>
-      ids.has(id) && book.listedFrom.clusterId === clusterId && book.listedFrom.epoch === epoch;
+      ids.has(id) && tracker.listedFrom.clusterId === clusterId && tracker.listedFrom.epoch === epoch;
     this.#arrangement = null;
     this.#tell();
   }
@@ -160,18 +164,18 @@ export class LeaseView implements ListSource<LeaseRow> {
 
   #tell(): void {
     this.#version++;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 
   /** Sorts after changes: a few thousand leases at once, more in slices and less often. */
   #refresh(): void {
-    const { book } = this.#held;
-    if (this.#arrangement === book.arrangement || this.#sorting || this.#resting) return;
-    this.#arrangement = book.arrangement;
+    const { tracker } = this.#held;
+    if (this.#arrangement === tracker.arrangement || this.#sorting || this.#resting) return;
+    this.#arrangement = tracker.arrangement;
     const startedAt = this.#leases.clock();
-    const sorted = ordered(book, this.#order, this.#finds, this.#end.signal);
-    const { count, unread } = book.status;
-    const begun = { startedAt, unsearched: count - book.leases.size + (this.#isByTtl ? unread : 0) };
+    const sorted = ordered(tracker, this.#order, this.#finds, this.#end.signal);
+    const { count, unread } = tracker.status;
+    const begun = { startedAt, unsearched: count - tracker.leases.size + (this.#isByTtl ? unread : 0) };
     if (sorted instanceof Promise) this.#sorting = this.#showLater(sorted, begun);
     else this.#show(sorted, begun);
   }
@@ -187,19 +191,19 @@ export class LeaseView implements ListSource<LeaseRow> {
     if (this.#end.signal.aborted) return;
     this.#shown = sorted;
     this.#unsearched = unsearched;
-    this.#tellSight();
+    this.#reportVisible();
     const tookMs = this.#leases.clock() - startedAt;
     // A few milliseconds delay nobody.
     if (tookMs < 5) return;
     this.#resting = setTimeout(() => {
       this.#resting = null;
-      if (this.#arrangement !== this.#held.book.arrangement) this.#tell();
+      if (this.#arrangement !== this.#held.tracker.arrangement) this.#tell();
     }, SHARE * tookMs);
   }
 
-  #tellSight(): void {
-    const { from, to } = this.#sight;
-    this.#held.book.look(
+  #reportVisible(): void {
+    const { from, to } = this.#visibleRange;
+    this.#held.tracker.look(
       this,
       this.#shown.slice(from, to).map(({ id }) => id),
     );

@@ -14,10 +14,10 @@ import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
-import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
+import { type EtcdctlCommand, type Recorder, recorded } from '../base/etcdctl/recorder';
 import { hexId } from '../etcd/ids';
-import { asReadFrom, type Meant, meantFor } from '../etcd/meant';
-import type { CallOptions } from '../etcd/links/call-options';
+import { asReadFrom, type ExpectedCluster, expectedClusterOf } from '../etcd/expected-cluster';
+import type { CallOptions } from '../etcd/client/call-options';
 import type { Jobs } from '../jobs/jobs';
 import { AttachedKeys } from './attached-keys';
 import { ConnectionLeases } from './connection-leases';
@@ -48,7 +48,7 @@ export interface LeasesOptions {
 interface OpenList {
   readonly connection: ConnectionRef;
   readonly view: LeaseView;
-  marked: { readonly ids: readonly bigint[]; readonly meant: Meant } | null;
+  marked: { readonly ids: readonly bigint[]; readonly expected: ExpectedCluster } | null;
 }
 
 /** In another cluster or history, the same ID may be another lease. */
@@ -91,7 +91,7 @@ export class Leases implements Disposable {
     return view;
   }
 
-  /** Declares that rows `[from, to)` of a list are in sight. Does nothing when the list is closed. */
+  /** Declares that rows `[from, to)` of a list are in view. Does nothing when the list is closed. */
   look(list: string, from: number, to: number): void {
     this.#views.get(list)?.view.look(from, to);
   }
@@ -165,7 +165,7 @@ export class Leases implements Disposable {
     { clusterId, epoch, ...how }: AskOptions & Pick<CallOptions, 'heldAs'> = {},
   ): Promise<Counted | null> {
     try {
-      const options = { ...how, keys: true, ...meantFor({ clusterId, epoch }) };
+      const options = { ...how, keys: true, ...expectedClusterOf({ clusterId, epoch }) };
       const life = await this.#of(connection).source.timeToLive(idOf(id), options);
       return await counted(life.keys);
     } catch (error) {
@@ -192,7 +192,7 @@ export class Leases implements Disposable {
     }
     const leases = this.#of(connection);
     await this.#recorded(connection, revokeCommand(id), () =>
-      leases.source.revoke(idOf(id), options.signal, meantFor(options)),
+      leases.source.revoke(idOf(id), options.signal, expectedClusterOf(options)),
     );
     leases.stopKeepAlive(idOf(id));
     leases.ended(idOf(id));
@@ -212,7 +212,7 @@ export class Leases implements Disposable {
   countMarked(list: string, signal?: AbortSignal) {
     const open = this.#views.get(list);
     if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    const how = { signal, ...asReadFrom(open.marked.meant) };
+    const how = { signal, ...asReadFrom(open.marked.expected) };
     return countAll(open.marked.ids, (id) => this.countKeys(open.connection, hexId(id), how));
   }
 
@@ -225,7 +225,7 @@ export class Leases implements Disposable {
     const leases = this.#of(connection);
     const told = new Set(marked.ids.slice(0, RECORDED_REVOKES));
     const revoke = async (id: bigint, signal: AbortSignal) => {
-      const send = () => leases.source.revoke(id, signal, marked.meant);
+      const send = () => leases.source.revoke(id, signal, marked.expected);
       await (told.has(id) ? this.#recorded(connection, revokeCommand(hexId(id)), send) : send());
       leases.stopKeepAlive(id);
       leases.ended(id);

@@ -1,6 +1,6 @@
 import { type FirstLeases, firstLeases, rawLeases } from '../etcd/calls/raw-leases';
 import { Maintenance } from '../etcd/gen/maintenance_pb';
-import type { EtcdClient } from '../etcd/links/client';
+import type { EtcdClient } from '../etcd/client/client';
 
 /** The existing leases, as one member knows them. */
 export interface LeaseListing {

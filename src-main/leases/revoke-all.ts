@@ -6,7 +6,7 @@ import type { JobReport } from '../jobs/running-job';
 /** Each revocation is a Raft proposal of its own; those under way together share a write to disk. */
 const AT_A_TIME = 8;
 /** A dying leader can swallow two rounds: one sent to it, and one that a follower forwards to it. Many more mean an outage. */
-const MOST_UNANSWERED = 4 * AT_A_TIME;
+const MAX_UNANSWERED = 4 * AT_A_TIME;
 
 /**
  * Calls `revoke` for each lease. After a failure or a cancel it sends no more, waits for those that were sent, and
@@ -25,7 +25,7 @@ export async function revokeAll(
 
   async function work(): Promise<void> {
     for (const id of waiting) {
-      if (errors.length >= MOST_UNANSWERED || !errors.every(isUnknown)) return;
+      if (errors.length >= MAX_UNANSWERED || !errors.every(isUnknown)) return;
       try {
         signal.throwIfAborted();
         await revoke(id);

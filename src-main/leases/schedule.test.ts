@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countWait, listWait, nextAsk, renewalWait } from './schedule';
+import { countWait, listWait, nextPoll, renewalWait } from './schedule';
 
 const keysOf = (count: number, bytes: number) => Array<Uint8Array>(count).fill(new Uint8Array(bytes));
 
@@ -11,15 +11,15 @@ describe('a lease is asked for next', () => {
   it.each([
     ['at once when it never was', { askedAt: null, expiry: null, ...uncounted }, false, -Infinity],
     ['a second after a call that failed', { askedAt: 500, expiry: null, ...uncounted }, true, 1500],
-    ['when it should end, out of sight', { askedAt: 500, expiry, ...counted }, false, 61_000],
-    ['after a second, in sight', { askedAt: 500, expiry, ...counted }, true, 1500],
+    ['when it should end, out of view', { askedAt: 500, expiry, ...counted }, false, 61_000],
+    ['after a second, in view', { askedAt: 500, expiry, ...counted }, true, 1500],
     ['at its end rather than after a second', { askedAt: 60_500, expiry, ...counted }, true, 61_000],
     ['soon, in sight with its keys not counted', { askedAt: 500, expiry, ...uncounted }, true, 600],
     ['when its keys are due', { askedAt: 500, expiry, ...counted, countAt: 900 }, true, 900],
     ['soon after its end', { askedAt: 61_000, expiry, ...counted }, false, 61_250],
     ['rarer when it is long overdue', { askedAt: 62_000, expiry, ...counted }, false, 63_000],
     [
-      'still after a second, in sight',
+      'still after a second, in view',
       { askedAt: 62_000, expiry, ...counted, overdueAnswers: 20 },
       true,
       63_000,
@@ -31,8 +31,8 @@ describe('a lease is asked for next', () => {
       91_000,
     ],
     ['every two seconds at last', { askedAt: 90_000, expiry, ...counted }, false, 92_000],
-  ] as const)('%s', (_, state, inSight, at) => {
-    expect(nextAsk(state, inSight)).toBe(at);
+  ] as const)('%s', (_, state, visible, at) => {
+    expect(nextPoll(state, visible)).toBe(at);
   });
 });
 

@@ -1,8 +1,8 @@
 import { prefixEnd } from '@shared/bytes';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
-import type { EtcdClient } from '../etcd/links/client';
-import type { Meant } from '../etcd/meant';
+import type { EtcdClient } from '../etcd/client/client';
+import type { ExpectedCluster } from '../etcd/expected-cluster';
 import { range } from '../etcd/calls/kv';
 import { grantLease, keepAliveOnce, type LeaseLife, leaseTimeToLive, revokeLease } from '../etcd/calls/lease';
 import { keysFor } from '../etcd/calls/value-pages';
@@ -17,20 +17,25 @@ export interface LeaseSource {
   /** LEASE_NOT_FOUND; with `keys` also PERMISSION_DENIED; OTHER_CLUSTER as for `revoke`. */
   timeToLive(
     id: bigint,
-    options: Meant & { keys: boolean; signal?: AbortSignal | undefined; heldAs?: string; mostBytes?: number },
+    options: ExpectedCluster & {
+      keys: boolean;
+      signal?: AbortSignal | undefined;
+      heldAs?: string;
+      maxBytes?: number;
+    },
   ): Promise<LeaseLife>;
   grant(
     lease: { ttl: number; id: bigint },
     signal?: AbortSignal,
   ): Promise<{ readonly id: bigint; readonly ttl: number }>;
   /** Returns the new TTL in seconds. LEASE_NOT_FOUND, and OTHER_CLUSTER as for `revoke`. */
-  keepAlive(id: bigint, signal?: AbortSignal, meant?: Meant): Promise<number>;
+  keepAlive(id: bigint, signal?: AbortSignal, expected?: ExpectedCluster): Promise<number>;
   /** OTHER_CLUSTER when another cluster or history answers than the one that is meant. */
-  revoke(id: bigint, signal?: AbortSignal, meant?: Meant): Promise<void>;
+  revoke(id: bigint, signal?: AbortSignal, expected?: ExpectedCluster): Promise<void>;
   /** See `HeldWrites.holdJob`. */
   holdJob(signal: AbortSignal): Promise<void>;
   /** See `Lineage.present`. */
-  present(): Meant;
+  present(): ExpectedCluster;
   /** Calls `listener` when `present` has become another cluster or history. */
   onOtherHistory(listener: () => void): Disposable;
   /** Calls `listener` when the connection has new settings, such as another user. */
@@ -49,8 +54,9 @@ export function leaseSource(client: () => EtcdClient): LeaseSource {
     timeToLive: async (id, { signal, ...options }) =>
       leaseTimeToLive(client(), id, { ...options, ...(signal && { signal }) }),
     grant: (lease, unsent) => grantLease(client(), lease, { unsent }),
-    keepAlive: (id, signal, meant) => keepAliveOnce(client(), id, { ...meant, ...(signal && { signal }) }),
-    revoke: (id, unsent, meant) => revokeLease(client(), id, { unsent, ...meant }),
+    keepAlive: (id, signal, expected) =>
+      keepAliveOnce(client(), id, { ...expected, ...(signal && { signal }) }),
+    revoke: (id, unsent, expected) => revokeLease(client(), id, { unsent, ...expected }),
     holdJob: (signal) => client().held.holdJob('revokeLeases', signal),
     present: () => client().lineage.present,
     onOtherHistory: (listener) => client().lineage.onWentBack(listener),

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { type AttachedKey, LEASE_KEY_BYTES, type UncountedKeys } from '@shared/contract/leases';
 import { hexId } from '../etcd/ids';
 import { type Asked, type Expiry, narrowed } from './expiry';
-import { AGAIN_MS, type AskState, countWait } from './schedule';
+import { AGAIN_MS, type PollState, countWait } from './schedule';
 
 /** What is known about one lease. Instants are on the engine's clock, in milliseconds. */
-export class TrackedLease implements AskState {
+export class TrackedLease implements PollState {
   /** 16 digits, as etcdctl prints it. */
   readonly digits: string;
   askedAt: number | null = null;
@@ -18,7 +18,7 @@ export class TrackedLease implements AskState {
   listedAt = -Infinity;
   isGone = false;
   overdueAnswers = 0;
-  /** When to count its keys next, if it is in sight then. */
+  /** When to count its keys next, if it is in view then. */
   countAt = -Infinity;
 
   constructor(

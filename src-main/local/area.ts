@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Happening, Moment } from '@shared/contract/moments';
 import { lastCopies } from '@shared/local/losing-data';
 import { Failure } from '../base/failure';
-import type { HostCapabilities, Risk } from '../base/host';
+import type { HostCapabilities, Risk } from '../base/host/capabilities';
 import { forAudience } from '../rpc/audience';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';

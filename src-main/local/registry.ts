@@ -6,7 +6,7 @@ import { errorText, Failure, isFailure } from '../base/failure';
 import type { Live } from '../base/live';
 import { LiveValue, pause } from '../base/live';
 import type { Log } from '../base/log';
-import type { Recorder } from '../base/recorder';
+import type { Recorder } from '../base/etcdctl/recorder';
 import { LocalCluster } from './cluster/cluster';
 import { newCluster } from './cluster/new-cluster';
 import { Links } from './links/links';
@@ -112,7 +112,7 @@ export class Registry {
 
   /** An unused name, and the first of the ports that a cluster of `size` would get; null when none are free. */
   async suggest(size: number, stem: string): Promise<{ name: string; firstPort: number | null }> {
-    // Whoever asks is about to create a cluster.
+    // The caller is about to create a cluster.
     this.#links.warm();
     const name = this.takenNames().numbered(stem);
     const first = await findPorts(firstPort(), { count: 2 * size, reserved: this.#reserved() }).catch(

@@ -1,7 +1,7 @@
 import type { LogLevel, LogRow } from '@shared/contract/logs';
 import { microsOf } from '@shared/micros';
-import type { Page } from '../base/memory/page';
-import { CLOCK_STEP, setBack } from '../base/pace/set-back';
+import type { CompressedPage } from '../base/bytes/compressed-page';
+import { CLOCK_STEP, clockRollback } from '../base/scheduling/clock-rollback';
 import { fieldsText } from './record';
 
 /** A line as stored and searched. What lists need of every line is at hand; the rest may be packed. */
@@ -14,7 +14,7 @@ export class Entry {
   /** The approximate size of its row as JSON. */
   readonly bytes: number;
   readonly #order: number;
-  readonly #place: Page<LogRow> | LogRow;
+  readonly #place: CompressedPage<LogRow> | LogRow;
   readonly #index: number;
   #haystack: string | null = null;
 
@@ -23,8 +23,8 @@ export class Entry {
    * one, takes that of the line before it, so that a node's lines keep the order of its file (etcd's threads write
    * a few microseconds apart). A line of a live log has a `page`, where its row is kept.
    */
-  constructor(row: LogRow, order: number, page: Page<LogRow> | null = null) {
-    this.#order = page ? order + setBack.total : order;
+  constructor(row: LogRow, order: number, page: CompressedPage<LogRow> | null = null) {
+    this.#order = page ? order + clockRollback.total : order;
     this.isDisplaced = row.at !== null && isDisplaced(microsOf(row.at), order);
     this.seq = row.seq;
     this.node = row.node;
@@ -36,7 +36,7 @@ export class Entry {
 
   /** The position in time. That of a live log moves back when the clock is set back. */
   get order(): number {
-    return 'items' in this.#place ? this.#order - setBack.total : this.#order;
+    return 'items' in this.#place ? this.#order - clockRollback.total : this.#order;
   }
 
   get row(): LogRow {

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../base/lifecycle';
-import { Breather } from '../base/pace/slices';
+import { EventLoopYielder } from '../base/scheduling/slices';
 import type { NodeLogOptions } from './node-log';
 import { NodeLog } from './node-log';
 
@@ -51,19 +51,19 @@ function untilMessages(log: NodeLog, expected: readonly string[]) {
 
 describe('a node log', () => {
   it('lets other work have its turn in a file of very short lines', async () => {
-    const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+    const isDue = vi.spyOn(EventLoopYielder.prototype, 'isDue', 'get').mockReturnValue(true);
     onTestFinished(() => isDue.mockRestore());
     writeFileSync(file, '\n'.repeat(1000));
     const log = follow();
-    let [inThisTurn, most] = [0, 0];
+    let [inThisTurn, max] = [0, 0];
     store.add(
       log.onRecord(() => {
-        most = Math.max(most, ++inThisTurn);
+        max = Math.max(max, ++inThisTurn);
         setImmediate(() => (inThisTurn = 0));
       }),
     );
     await log.flush();
-    expect([log.next, most]).toEqual([1000, 100]);
+    expect([log.next, max]).toEqual([1000, 100]);
   });
 
   it('has what was written before it and tells of each line after', async () => {

@@ -4,9 +4,9 @@ import { errorText } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { DisposableStore } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
-import { Page } from '../base/memory/page';
-import { CLOCK_STEP, setBack } from '../base/pace/set-back';
-import { Breather } from '../base/pace/slices';
+import { CompressedPage } from '../base/bytes/compressed-page';
+import { CLOCK_STEP, clockRollback } from '../base/scheduling/clock-rollback';
+import { EventLoopYielder } from '../base/scheduling/slices';
 import { Entry } from './entry';
 import type { Line } from './line-splitter';
 import { LineSplitter } from './line-splitter';
@@ -27,7 +27,7 @@ export interface NodeLogOptions {
 /** 20,000 lines of etcd's log are about 6 MB of file. */
 const CAPACITY = 20_000;
 /** Fewer lines are held when they are long: etcd logs what any web page sends to `/readyz?exclude=`. */
-const MOST_BYTES = 16 * 1024 * 1024;
+const MAX_BYTES = 16 * 1024 * 1024;
 const START_BYTES = 8 * 1024 * 1024;
 /** etcd truncates its own long fields; nobody reads a line longer than this. */
 const MAX_LINE_BYTES = 64 * 1024;
@@ -52,7 +52,7 @@ export class NodeLog implements Disposable {
   readonly #changeListeners = new Listeners();
   readonly #raw: string[] = [];
   readonly #entries: Entry[] = [];
-  #page = new Page<LogRow>();
+  #page = new CompressedPage<LogRow>();
   #bytes = 0;
   #next = 0;
   #skipped = 0;
@@ -161,9 +161,9 @@ export class NodeLog implements Disposable {
 
   /** A chunk of the file has some 100 lines of etcd, and 32,768 empty ones. */
   async #appendInSlices(lines: readonly Line[], ended: () => boolean): Promise<void> {
-    const breather = new Breather();
+    const yielder = new EventLoopYielder();
     for (let at = 0; at < lines.length && !ended(); at += LINES_AT_ONCE) {
-      if (breather.isDue) await breather.breathe();
+      if (yielder.isDue) await yielder.yieldNow();
       this.#append(lines.slice(at, at + LINES_AT_ONCE));
     }
   }
@@ -201,13 +201,13 @@ export class NodeLog implements Disposable {
     const entry = new Entry(row, this.#orderOf(row, now), this.#page);
     this.#entries.push(entry);
     this.#bytes += entry.bytes;
-    if (this.#entries.length > this.#capacity * 1.1 || this.#bytes > MOST_BYTES * 1.1) this.#dropOldest();
-    this.#recordListeners.tell(row);
+    if (this.#entries.length > this.#capacity * 1.1 || this.#bytes > MAX_BYTES * 1.1) this.#dropOldest();
+    this.#recordListeners.emit(row);
   }
 
   #dropOldest(): void {
     let count = 0;
-    while (this.#entries.length - count > this.#capacity || this.#bytes > MOST_BYTES)
+    while (this.#entries.length - count > this.#capacity || this.#bytes > MAX_BYTES)
       this.#bytes -= this.#entries[count++]?.bytes ?? 0;
     this.#entries.splice(0, count);
   }
@@ -222,7 +222,7 @@ export class NodeLog implements Disposable {
   }
 
   #changed(): void {
-    this.#changeListeners.tell();
+    this.#changeListeners.emit();
   }
 }
 
@@ -234,7 +234,7 @@ function contextAfter(record: LogRecord): LogLevel {
 
 /** Microseconds since 1970. If the clock was set back, the lines that are held move back first. */
 function timeOfDay(): number {
-  setBack.look();
+  clockRollback.look();
   return Date.now() * 1000;
 }
 

@@ -132,7 +132,7 @@ export class LogView implements ListSource<LogRow> {
     if (now === this.#told) return;
     this.#told = now;
     this.#version++;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 
   /** The earliest of the unchecked lines. */

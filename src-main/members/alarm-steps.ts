@@ -1,10 +1,10 @@
 import type { Alarm } from '@shared/contract/members';
 import { isFailure } from '../base/failure';
-import type { EtcdctlCommand } from '../base/recorder';
+import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { compact, range } from '../etcd/calls/kv';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../etcd/gen/maintenance_pb';
-import type { CallOptions } from '../etcd/links/call-options';
-import type { EtcdClient } from '../etcd/links/client';
+import type { CallOptions } from '../etcd/client/call-options';
+import type { EtcdClient } from '../etcd/client/client';
 
 /** A large database takes long: about 10 s per GB on a fast disk. Milliseconds. */
 const LONG_MS = 600_000;
@@ -76,7 +76,7 @@ export function compactCommand(revision: bigint): EtcdctlCommand {
   return { words: ['compact'], flags: ['--physical'], args: [String(revision)] };
 }
 
-/** Of the connection's endpoints, etcdctl is to ask this one alone. */
+/** The command names this endpoint, so that etcdctl does not defragment the connection's other ones. */
 export function defragmentCommand(endpoint: string): EtcdctlCommand {
   return { words: ['defrag'], flags: [`--endpoints=${endpoint}`, '--command-timeout=10m'] };
 }

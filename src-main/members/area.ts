@@ -1,11 +1,11 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type EtcdctlCommand, type Recorder, recorded } from '../base/recorder';
+import { type EtcdctlCommand, type Recorder, recorded } from '../base/etcdctl/recorder';
 import type { ClustersState } from '@shared/contract/local';
 import type { HeldWrites } from '@shared/contract/members';
 import { derived, type Live } from '../base/live';
-import type { CallOptions } from '../etcd/links/call-options';
-import type { EtcdClient } from '../etcd/links/client';
-import { meantFor } from '../etcd/meant';
+import type { CallOptions } from '../etcd/client/call-options';
+import type { EtcdClient } from '../etcd/client/client';
+import { expectedClusterOf } from '../etcd/expected-cluster';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import {
@@ -90,5 +90,5 @@ export function membersArea(
 }
 
 function stepOptions(clusterId: string | undefined, signal: AbortSignal | undefined): CallOptions {
-  return { ...meantFor({ clusterId }), ...(signal && { signal }) };
+  return { ...expectedClusterOf({ clusterId }), ...(signal && { signal }) };
 }

@@ -2,8 +2,8 @@ import { get } from 'node:http';
 import type { Alarm } from '@shared/contract/members';
 import { alarms } from '../etcd/calls/maintenance';
 import { asFailure } from '../etcd/failures';
-import type { EtcdChannel } from '../etcd/links/channel';
-import type { Clock } from './pace';
+import type { EtcdChannel } from '../etcd/client/channel';
+import type { Clock } from './polling';
 
 /** etcd logs warnings each time `/health` reports an alarm, so it is polled less often than the status. Milliseconds. */
 const [EVERY_MS, DEADLINE_MS] = [5000, 1000];
@@ -40,7 +40,7 @@ export function listedAlarm(clock: Clock): (channel: EtcdChannel) => Alarm['kind
   return (channel) => {
     if (clock() - askedAt < LIST_EVERY_MS) return known;
     askedAt = clock();
-    void alarms(channel, { needsLeader: true, deadlineMs: channel.patience.measuringMs }).then((raised) => {
+    void alarms(channel, { needsLeader: true, deadlineMs: channel.timeouts.measuringMs }).then((raised) => {
       known = (raised.find(({ kind }) => kind === 'corrupt') ?? raised[0])?.kind;
     }, asFailure);
     return known;

@@ -1,6 +1,6 @@
 import { keepsStatus } from '@shared/contract/members';
 import { KV } from '../etcd/gen/kv_pb';
-import type { EtcdChannel } from '../etcd/links/channel';
+import type { EtcdChannel } from '../etcd/client/channel';
 import type { MemberProbe } from './probe';
 
 /** After this time, followers have noticed a dead leader themselves. Milliseconds. */
@@ -31,6 +31,6 @@ export class HiddenElection {
 }
 
 function read(channel: EtcdChannel): Promise<unknown> {
-  const options = { anonymous: true, mostBytes: 4096, deadlineMs: channel.patience.answerMs(NOTICED_MS) };
+  const options = { anonymous: true, maxBytes: 4096, deadlineMs: channel.timeouts.answerMs(NOTICED_MS) };
   return channel.unary(KV.method.range, { key: Uint8Array.of(0), countOnly: true }, options);
 }

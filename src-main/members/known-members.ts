@@ -2,16 +2,16 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MembersState } from '@shared/contract/members';
 import { errorText, Failure } from '../base/failure';
 import type { Log } from '../base/log';
-import type { EtcdChannel } from '../etcd/links/channel';
+import type { EtcdChannel } from '../etcd/client/channel';
 import { isProxy, memberList, type NamedMember } from '../etcd/calls/cluster';
 import { hexId } from '../etcd/ids';
-import { MOST_MEMBERS } from '../etcd/limits';
-import type { Clock } from './pace';
+import { MAX_MEMBERS } from '../etcd/limits';
+import type { Clock } from './polling';
 
 /** The list is asked for again after this time at the earliest. Milliseconds. */
 const AGAIN_MS = 2000;
 
-/** What the cluster's own list tells of its members: no status names a member that was added or removed. */
+/** The cluster's own member list. It is needed because a status does not reveal added or removed members. */
 export class KnownMembers {
   readonly #names = new Map<string, string>();
   #list: MembersState['list'] = null;
@@ -68,7 +68,7 @@ export class KnownMembers {
       this.#isProxied = members.length < listed.length;
       const ids = new Set(members.map(({ ID }) => hexId(ID)));
       this.#unlisted = new Set(this.#isProxied ? [] : answered.filter((id) => !ids.has(id)));
-      if (this.#names.size > MOST_MEMBERS) this.#names.clear();
+      if (this.#names.size > MAX_MEMBERS) this.#names.clear();
       // A member that never started has no name.
       for (const member of members)
         if (member.name !== '') this.#names.set(hexId(member.ID), this.#nameAmong(members, member));

@@ -6,7 +6,7 @@ import { healthOf } from '@shared/health/health';
 import { type LeaderTrail, nextTrail } from '@shared/health/leader-trail';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
-import { setBack } from '../base/pace/set-back';
+import { clockRollback } from '../base/scheduling/clock-rollback';
 
 export interface Narration {
   /** Reading it can make the narrator tell all stories again, which takes up to 20 ms. */
@@ -77,7 +77,7 @@ export class LiveHealth implements Disposable {
     this.#cluster = this.local?.cluster.value ?? this.#cluster;
     this.#trail = nextTrail(this.#trail, state);
     this.#lastLeader = state.leader?.name ?? this.#lastLeader;
-    const past = { stories: this.#stories, lastLeader: this.#lastLeader, clockJumps: setBack.jumps };
+    const past = { stories: this.#stories, lastLeader: this.#lastLeader, clockJumps: clockRollback.jumps };
     return { ...state, health: healthOf(state, { cluster: this.#cluster, trail: this.#trail, ...past }) };
   }
 }

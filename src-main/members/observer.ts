@@ -5,17 +5,17 @@ import type { Live } from '../base/live';
 import { LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { NamedMember } from '../etcd/calls/cluster';
-import type { EtcdChannel } from '../etcd/links/channel';
-import type { Credentials } from '../etcd/links/credentials';
-import { Lineage } from '../etcd/links/lineage';
+import type { EtcdChannel } from '../etcd/client/channel';
+import type { Credentials } from '../etcd/client/credentials';
+import { Lineage } from '../etcd/client/lineage';
 import { HiddenElection } from './hidden-election';
 import { isLeaderLost, type Leader, leaderOf } from './leader';
 import { KnownMembers } from './known-members';
-import type { Clock } from './pace';
-import { BESIDE_LOG_MS, FAST_MS, Trouble } from './pace';
+import type { Clock } from './polling';
+import { BESIDE_LOG_MS, FAST_MS, FastPollWindow } from './polling';
 import { MemberProbe } from './probe';
 import type { ObservedEndpoint } from './row';
-import { Silences } from './silences';
+import { SilentMembers } from './silent-members';
 import { SplitBrain } from './split-brain';
 import { Stalls } from './stalls';
 
@@ -63,8 +63,8 @@ export class MemberObserver implements Disposable {
   readonly #clock: Clock;
   readonly #state = new LiveValue(UNOBSERVED);
   readonly #known: KnownMembers;
-  readonly #leaderless: Trouble;
-  readonly #silences: Silences;
+  readonly #leaderless: FastPollWindow;
+  readonly #silentMembers: SilentMembers;
   readonly #stalls = new Stalls();
   readonly #hiddenElection = new HiddenElection();
   readonly #divisions: Disposable;
@@ -79,8 +79,8 @@ export class MemberObserver implements Disposable {
     this.#options = options;
     this.lineage = options.credentials?.lineage ?? new Lineage();
     this.#clock = options.clock ?? (() => performance.now());
-    this.#leaderless = new Trouble(this.#clock, false);
-    this.#silences = new Silences(this.#clock, EXPECT_MS, () => this.#publish());
+    this.#leaderless = new FastPollWindow(this.#clock, false);
+    this.#silentMembers = new SilentMembers(this.#clock, EXPECT_MS, () => this.#publish());
     this.#splitBrain = options.credentials && new SplitBrain(options.credentials, this.#clock);
     this.#known = new KnownMembers(this.#clock, () => this.#publish(), options.log, options.nodeOf);
     this.#divisions = this.lineage.clusters.onChange(() => this.#publish());
@@ -139,7 +139,7 @@ export class MemberObserver implements Disposable {
 
   dispose(): void {
     for (const probe of this.#probes.values()) probe.dispose();
-    this.#silences.dispose();
+    this.#silentMembers.dispose();
     void this.#divisions.dispose();
     this.#splitBrain?.dispose();
     this.#probes = new Map();
@@ -231,8 +231,8 @@ export class MemberObserver implements Disposable {
     const rows = this.#rows;
     const { value } = this.#state;
     const clusters = this.#clusters;
-    const isLost = (row: MemberRow) => this.#silences.isRecent(row);
-    this.#silences.update(rows);
+    const isLost = (row: MemberRow) => this.#silentMembers.isRecent(row);
+    this.#silentMembers.update(rows);
     if (!this.#options.isLocal) this.#hiddenElection.look([...this.#probes.values()]);
     if (clusters === null) this.#splitBrain?.look(rows);
     const byLog = this.#options.leaderByLog?.() ?? null;

@@ -1,18 +1,18 @@
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
-import { Allowance } from '../base/allowance';
-import { Backoff } from '../base/pace/backoff';
+import { RateLimiter } from '../base/rate-limiter';
+import { Backoff } from '../base/scheduling/backoff';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
-import { EtcdChannel, type EtcdChannelOptions } from '../etcd/links/channel';
-import { identify } from '../etcd/links/identify';
+import { EtcdChannel, type EtcdChannelOptions } from '../etcd/client/channel';
+import { identify } from '../etcd/client/identify';
 import { asFailure } from '../etcd/failures';
 import { hexId } from '../etcd/ids';
-import { STRETCHED_MS } from '../etcd/patience';
-import { showsLife } from '../etcd/verdict';
+import { MAX_EXTENDED_MS } from '../etcd/adaptive-timeouts';
+import { endpointAnswered } from '../etcd/retry-verdict';
 import { status } from '../etcd/calls/maintenance';
 import { hiddenAlarmAt, listedAlarm } from './hidden-alarm';
-import type { Clock, LatestCall } from './pace';
-import { delayMs, FAST_CALLS, FAST_ENDPOINTS, FAST_MS, Trouble } from './pace';
+import type { Clock, LatestCall } from './polling';
+import { delayMs, FAST_CALLS, FAST_ENDPOINTS, FAST_MS, FastPollWindow } from './polling';
 import type { Marks, ObservedEndpoint, Outcome } from './row';
 import { emptyRow, isSettled, marked, named, nextRow } from './row';
 import { memberStatus } from './status';
@@ -21,7 +21,7 @@ import { memberStatus } from './status';
 const STATUS_DEADLINE_MS = 1000;
 
 /** However long the interval is, a member in trouble is asked this often, and a new interval applies this soon. Milliseconds. */
-const LONGEST_WAIT_MS = 2000;
+const MAX_WAIT_MS = 2000;
 
 /** What a probe needs from its owner. */
 export interface ProbeOwner {
@@ -51,8 +51,8 @@ export class MemberProbe implements Disposable {
   #latest: LatestCall | null = null;
   #asking: Promise<void> | null = null;
   #askingAgain: Promise<void> | null = null;
-  readonly #trouble: Trouble;
-  readonly #fastCalls: Allowance;
+  readonly #trouble: FastPollWindow;
+  readonly #fastCalls: RateLimiter;
   readonly #hiddenAlarm: ReturnType<typeof hiddenAlarmAt | typeof listedAlarm>;
   /** When the answer that the row shows came, on the owner's clock, which nobody sets back. */
   #shownAt = -Infinity;
@@ -64,8 +64,8 @@ export class MemberProbe implements Disposable {
     private readonly owner: ProbeOwner,
   ) {
     this.#row = emptyRow(url);
-    this.#trouble = new Trouble(owner.clock, true);
-    this.#fastCalls = new Allowance(FAST_CALLS.burst, FAST_CALLS.everyMs, owner.clock);
+    this.#trouble = new FastPollWindow(owner.clock, true);
+    this.#fastCalls = new RateLimiter(FAST_CALLS.burst, FAST_CALLS.everyMs, owner.clock);
     this.#hiddenAlarm = owner.isLocal ? hiddenAlarmAt(url, owner.clock) : listedAlarm(owner.clock);
   }
 
@@ -115,7 +115,7 @@ export class MemberProbe implements Disposable {
     const fastMs = this.#trouble.isRecent ? FAST_MS : this.owner.hurriedMs();
     const now = this.owner.clock();
     const shares = this.owner.isLocal ? 1 : Math.max(1, this.owner.endpoints() / FAST_ENDPOINTS);
-    const intervalMs = Math.min(this.owner.refreshMs(), isSettled(this.#row) ? Infinity : LONGEST_WAIT_MS);
+    const intervalMs = Math.min(this.owner.refreshMs(), isSettled(this.#row) ? Infinity : MAX_WAIT_MS);
     const delay = delayMs(this.#latest, now, fastMs && fastMs * shares, intervalMs);
     const poll = () => {
       if (fastMs !== null && !this.owner.isLocal)
@@ -123,8 +123,8 @@ export class MemberProbe implements Disposable {
       void this.ask();
     };
     this.#timer =
-      delay > LONGEST_WAIT_MS
-        ? setTimeout(() => this.schedule(), LONGEST_WAIT_MS)
+      delay > MAX_WAIT_MS
+        ? setTimeout(() => this.schedule(), MAX_WAIT_MS)
         : setTimeout(poll, Math.max(delay, this.#restsUntil - now));
   }
 
@@ -216,8 +216,8 @@ export class MemberProbe implements Disposable {
   /** On a narrow link, a status waits behind the connection's other calls. So it is asked again while their data moves. */
   async #answerOf(channel: EtcdChannel): Promise<Outcome> {
     const { clock, channelOptions, isLocal } = this.owner;
-    for (const until = clock() + STRETCHED_MS; ;) {
-      const [askedAt, deadlineMs] = [clock(), channel.patience.answerMs(STATUS_DEADLINE_MS)];
+    for (const until = clock() + MAX_EXTENDED_MS; ;) {
+      const [askedAt, deadlineMs] = [clock(), channel.timeouts.answerMs(STATUS_DEADLINE_MS)];
       try {
         const answer = await status(channel, { deadlineMs, signInNeedsLeader: true });
         return {
@@ -231,8 +231,9 @@ export class MemberProbe implements Disposable {
         const hasWaited = clock() - askedAt >= STATUS_DEADLINE_MS;
         const silentMs = channelOptions.traffic?.silentMs(this.url) ?? Infinity;
         const isBusy =
-          silentMs < Math.max(STATUS_DEADLINE_MS / 2, channel.patience.gapMs(this.owner.endpoints() === 1));
-        if (isLocal || !hasWaited || !isBusy || showsLife(asFailure(error)) || clock() > until) throw error;
+          silentMs < Math.max(STATUS_DEADLINE_MS / 2, channel.timeouts.gapMs(this.owner.endpoints() === 1));
+        if (isLocal || !hasWaited || !isBusy || endpointAnswered(asFailure(error)) || clock() > until)
+          throw error;
       }
     }
   }

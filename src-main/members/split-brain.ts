@@ -4,11 +4,11 @@ import { isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { status as statusOf } from '../etcd/calls/maintenance';
 import { KV } from '../etcd/gen/kv_pb';
-import { EtcdChannel } from '../etcd/links/channel';
-import type { Credentials } from '../etcd/links/credentials';
-import { Lineage } from '../etcd/links/lineage';
-import { Patience } from '../etcd/patience';
-import type { Clock } from './pace';
+import { EtcdChannel } from '../etcd/client/channel';
+import type { Credentials } from '../etcd/client/credentials';
+import { Lineage } from '../etcd/client/lineage';
+import { AdaptiveTimeouts } from '../etcd/adaptive-timeouts';
+import type { Clock } from './polling';
 
 /** The least time between two checks. Milliseconds. */
 const AGAIN_MS = 2000;
@@ -47,7 +47,7 @@ export class SplitBrain implements Disposable {
   async #check(some: string, other: string): Promise<void> {
     this.#checks++;
     this.#notBefore = Infinity;
-    const deadlineMs = new Patience(this.credentials.roundTripMs).measuringMs;
+    const deadlineMs = new AdaptiveTimeouts(this.credentials.roundTripMs).measuringMs;
     // In the connection's lineage, these reads would look like one history that goes back.
     this.#channels = [some, other].map(
       (endpoint) => new EtcdChannel(endpoint, { ...this.credentials, deadlineMs, lineage: new Lineage() }),
@@ -56,7 +56,7 @@ export class SplitBrain implements Disposable {
     const isSplit = await haveOwnQuorums(this.#channels).catch(() => false);
     this.dispose();
     this.#notBefore = this.clock() + AGAIN_MS;
-    if (isSplit) this.credentials.lineage?.sights.split(some, other);
+    if (isSplit) this.credentials.lineage?.clusterIdentity.split(some, other);
   }
 }
 

@@ -1,8 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Pattern } from '@shared/contract/playground';
-import type { HostCapabilities } from '../base/host';
+import type { HostCapabilities } from '../base/host/capabilities';
 import type { PerConnection } from '../base/per-connection';
-import type { Recorder } from '../base/recorder';
+import type { Recorder } from '../base/etcdctl/recorder';
 import type { Connections } from '../connections/connections';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';

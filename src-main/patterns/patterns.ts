@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type Pattern, patternNames, type PlaygroundsState } from '@shared/contract/playground';
 import { Failure } from '../base/failure';
-import type { HostCapabilities } from '../base/host';
+import type { HostCapabilities } from '../base/host/capabilities';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { Live } from '../base/live';
@@ -10,7 +10,7 @@ import type { Log } from '../base/log';
 import type { Connections } from '../connections/connections';
 import type { Timelines } from '../timeline/timelines';
 import { Playground } from './playground/playground';
-import { claimPlot } from './playground/plot';
+import { claimSandbox } from './playground/sandbox';
 import { Sites } from './sites/sites';
 
 /** How long a cluster gets to delete a playground's keys, and the same while the app closes. Milliseconds. */
@@ -58,8 +58,8 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
 
   /** The lease for new settings below a prefix: a playground's go with it. 0 for none. */
   leaseAt(prefix: string): bigint {
-    const plot = this.#running.get('config')?.plot;
-    return plot?.site.prefix === prefix ? plot.lease : 0n;
+    const sandbox = this.#running.get('config')?.sandbox;
+    return sandbox?.site.prefix === prefix ? sandbox.lease : 0n;
   }
 
   /** See `patterns.start` in the contract. */
@@ -77,7 +77,7 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
     await this.#starting.get(pattern)?.catch(() => undefined);
     const playground = this.#running.get(pattern);
     this.#running.delete(pattern);
-    this.#listeners.tell();
+    this.#listeners.emit();
     return playground?.end(limitMs) ?? true;
   }
 
@@ -101,15 +101,15 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
       sites: this.sites,
       program: join(host.threads, 'playground.js'),
       log,
-      changed: () => this.#listeners.tell(),
+      changed: () => this.#listeners.emit(),
       outdated: () => {
         this.#outdated.add(pattern);
         void this.stop(pattern);
       },
     };
-    const plot = await claimPlot(client, pattern, this.#ended.signal);
+    const sandbox = await claimSandbox(client, pattern, this.#ended.signal);
     this.#outdated.delete(pattern);
-    this.#running.set(pattern, new Playground(plot, needs));
-    this.#listeners.tell();
+    this.#running.set(pattern, new Playground(sandbox, needs));
+    this.#listeners.emit();
   }
 }

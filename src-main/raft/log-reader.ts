@@ -7,7 +7,10 @@ export const STARTING = /^starting an etcd server$/;
 const STOPPING = /^received signal; shutting down$/;
 const SNAPSHOT_SENT = /^sending database snapshot$/;
 const DISCONNECTED = /^lost TCP streaming connection with remote peer$/;
-/** What a process writes before it says that it starts, and what it writes about one broken link, takes less time. Microseconds. */
+/**
+ * Lines within this time belong together: those before a process's start message, or those about one broken link.
+ * Microseconds.
+ */
 const AT_ONCE = 1e6;
 
 /** Turns the lines of one node's log, in their order, into moments. Peers go by their member IDs. */

@@ -1,25 +1,27 @@
 import { CLUSTER, type Moment } from '@shared/contract/moments';
 import type { Fact, Story } from '@shared/contract/stories';
-import { MOST_LANES } from '@shared/contract/timeline';
+import { MAX_LANES } from '@shared/contract/timeline';
 import { quorumOf } from '@shared/etcd/quorum';
-import { Account } from './account';
+import { StoryBuilder } from './story-builder';
 import { absenceOf, type Evidence, isCandidacy, Roster } from './roster';
 
-/** What happened longer before an election is not told as its cause: five default election timeouts. Microseconds. */
+/**
+ * An event counts as an election's cause only within this time before it: five default election timeouts. Microseconds.
+ */
 const RECENT = 5e6;
 /** The app notes its own times in milliseconds. Microseconds. */
 const APP_CLOCK_STEP = 1000;
 /** Refusals that are remembered for an election whose story has not begun. */
-const MOST_REFUSALS = 16;
+const MAX_REFUSALS = 16;
 
-/** One leader's time. */
-interface Reign {
+/** The period in which one node leads. */
+interface Leadership {
   readonly node: string;
   readonly term: string;
   /** The story of its election. */
-  readonly account: Account;
-  /** What may turn out to have ended it. */
-  omen: { readonly moment: Evidence; readonly fact: Fact } | null;
+  readonly builder: StoryBuilder;
+  /** An event that may turn out to be why this leadership ended. */
+  suspectedCause: { readonly moment: Evidence; readonly fact: Fact } | null;
 }
 
 /** A moment, and what it changed for its node. */
@@ -34,18 +36,19 @@ interface News {
 }
 
 /**
- * Tells the stories in a cluster's moments, which it hears in order: each change of leader, each loss of quorum, each node that was
- * cut off. Every sentence rests on a moment; what nobody saw is left out. Each moment costs the same, however many came before.
+ * Builds stories from a cluster's moments, which must arrive in order: one for each change of leader, loss of quorum,
+ * and node that was cut off. Every sentence is based on a moment; nothing is guessed. Each moment costs the same,
+ * however many came before.
  */
 export class Narrator {
   /** The oldest first. */
   readonly stories: Story[] = [];
   readonly #roster = new Roster();
-  readonly #cutOff = new Map<string, Account>();
+  readonly #cutOff = new Map<string, StoryBuilder>();
   #refusals: readonly Evidence[] = [];
-  #reign: Reign | null = null;
+  #leadership: Leadership | null = null;
   /** The story of the time without a leader, while that lasts. */
-  #vacancy: Account | null = null;
+  #vacancy: StoryBuilder | null = null;
   /** The node whose requests for votes are being logged. */
   #asking: Evidence | null = null;
   /** The latest node that has accepted a leader during the vacancy, unless somebody stood since. */
@@ -65,19 +68,19 @@ export class Narrator {
   }
 
   #tellHandover(moment: Evidence, { peer, term }: Extract<Moment['what'], { kind: 'takes-over' }>): void {
-    const omen = this.#reign?.omen;
+    const suspectedCause = this.#leadership?.suspectedCause;
     const isTold =
-      omen?.fact.kind === 'hands-over' &&
-      omen.fact.peer === moment.node &&
-      moment.at - omen.moment.at < RECENT;
+      suspectedCause?.fact.kind === 'hands-over' &&
+      suspectedCause.fact.peer === moment.node &&
+      moment.at - suspectedCause.moment.at < RECENT;
     if (!isTold) this.#take({ ...moment, node: peer, what: { kind: 'hands-over', peer: moment.node, term } });
   }
 
   /** A paused node can log its next line before the app sees that it runs again. */
   #provesResumed({ node, at, line, what }: Moment): boolean {
     if (line === null || what.kind === 'starts' || what.kind === 'stops') return false;
-    const { absence, standing } = this.#roster.of(node);
-    return standing.isPaused && absence?.what.kind === 'pauses' && at - absence.at > APP_CLOCK_STEP;
+    const { absence, raftState } = this.#roster.of(node);
+    return raftState.isPaused && absence?.what.kind === 'pauses' && at - absence.at > APP_CLOCK_STEP;
   }
 
   #take(moment: Evidence): void {
@@ -87,8 +90,8 @@ export class Narrator {
     if (what.kind === 'other-cluster') this.#changeCluster(moment);
     if (node === CLUSTER) return;
     const seat = this.#roster.of(node);
-    const { halt, cut, standing } = seat;
-    const wasAsking = standing.role === 'pre-candidate';
+    const { halt, cut, raftState } = seat;
+    const wasAsking = raftState.role === 'pre-candidate';
     this.#countVoters(moment);
     this.#findUnlogged(moment);
     this.#roster.take(moment);
@@ -96,7 +99,7 @@ export class Narrator {
       moment,
       leaves: seat.halt === moment || seat.cut === moment,
       ends: (seat.halt ? null : halt) ?? (seat.cut ? null : cut),
-      stands: isCandidacy(moment) && !(wasAsking && seat.standing.role === 'candidate'),
+      stands: isCandidacy(moment) && !(wasAsking && seat.raftState.role === 'candidate'),
     };
     if (what.kind === 'became' && what.role === 'leader') this.#elect(moment, what.term);
     else if (what.kind === 'follows' && (this.#isUntold(what.term) || seat.lostTerms))
@@ -109,7 +112,7 @@ export class Narrator {
 
   #changeCluster(moment: Evidence): void {
     this.#vacancy?.end(moment.at, null);
-    this.#reign = null;
+    this.#leadership = null;
     this.#vacate(moment.at).tell(moment, { kind: 'other-cluster' });
   }
 
@@ -118,35 +121,40 @@ export class Narrator {
     { at, node, index }: Evidence,
     { testimony, term }: Extract<Moment['what'], { kind: 'testimony' }>,
   ): void {
-    if (this.#reign?.term !== term || this.#vacancy) return;
-    const { parts } = this.#reign.account.story;
+    if (this.#leadership?.term !== term || this.#vacancy) return;
+    const { parts } = this.#leadership.builder.story;
     if (!parts.some(({ fact }) => fact.kind === 'testimony' && fact.testimony.pattern === testimony.pattern))
       parts.push({ at, node, evidence: index, fact: { kind: 'testimony', testimony } });
   }
 
   /** Whether the winner of a term has not told of it itself, perhaps because its log is missing. */
   #isUntold(term: string): boolean {
-    return !this.#reign || BigInt(term) > BigInt(this.#reign.term);
+    return !this.#leadership || BigInt(term) > BigInt(this.#leadership.term);
   }
 
   #withLeader(news: News): void {
     const { moment, leaves } = news;
     const { node, what, at } = moment;
     if (what.kind === 'votes' && what.refusal)
-      this.#refusals = [...this.#refusals, moment].slice(-MOST_REFUSALS);
-    const reign = this.#reign;
-    if (!reign) return;
-    const { term, account } = reign;
-    if (what.kind === 'disconnects' && what.peer === reign.node && at - (reign.omen?.moment.at ?? 0) > RECENT)
-      reign.omen = { moment, fact: { ...what, term } };
-    if (node !== reign.node) {
-      // What becomes of the leader before belongs to the story of its fall.
-      if (node !== account.story.about) return;
-      if (account.misses(node)) tellMoves(account, news);
-      if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
-      if (what.kind === 'follows') account.tell(moment, what);
+      this.#refusals = [...this.#refusals, moment].slice(-MAX_REFUSALS);
+    const leadership = this.#leadership;
+    if (!leadership) return;
+    const { term, builder } = leadership;
+    if (
+      what.kind === 'disconnects' &&
+      what.peer === leadership.node &&
+      at - (leadership.suspectedCause?.moment.at ?? 0) > RECENT
+    )
+      leadership.suspectedCause = { moment, fact: { ...what, term } };
+    if (node !== leadership.node) {
+      // Later events of the old leader belong to the story of how it lost the leadership.
+      if (node !== builder.story.about) return;
+      if (builder.misses(node)) tellMoves(builder, news);
+      if (what.kind === 'steps-down') builder.tell(moment, { ...what, after: builder.after(moment) });
+      if (what.kind === 'follows') builder.tell(moment, what);
     } else if (leaves) this.#vacate(at).cause(moment, { kind: 'leaves', how: absenceOf(moment), led: term });
-    else if (what.kind === 'hands-over') reign.omen = { moment, fact: { kind: what.kind, peer: what.peer } };
+    else if (what.kind === 'hands-over')
+      leadership.suspectedCause = { moment, fact: { kind: what.kind, peer: what.peer } };
     else if (what.kind === 'steps-down') this.#loseQuorum(moment);
     else if (what.kind === 'unseen' && (what.why === 'no-answer' || what.why === 'no-leader'))
       this.#vacate(at).cause(moment, { kind: what.why, term });
@@ -158,40 +166,40 @@ export class Narrator {
 
   /** The leader has stepped down by itself. */
   #loseQuorum(moment: Evidence): void {
-    const account = this.#vacate(moment.at);
+    const builder = this.#vacate(moment.at);
     // An earlier absence may have cost the quorum. That shows once somebody stands, and the voters are known.
     this.#stepDown = { at: moment.at, absences: this.#roster.absences };
     const last = this.#stepDown.absences.at(-1);
     if (last && moment.at - last.at < RECENT)
-      account.cause(last, { kind: 'leaves', how: absenceOf(last), led: null });
-    account.tell(moment, { kind: 'steps-down', after: account.after(moment) });
+      builder.cause(last, { kind: 'leaves', how: absenceOf(last), led: null });
+    builder.tell(moment, { kind: 'steps-down', after: builder.after(moment) });
   }
 
-  #withoutLeader(account: Account, news: News): void {
+  #withoutLeader(builder: StoryBuilder, news: News): void {
     const { moment, leaves, ends, stands } = news;
     const { node, what } = moment;
-    tellMoves(account, news);
-    if (stands && !this.#cutOff.has(node)) account.stands(moment);
-    if (what.kind === 'steps-down') account.tell(moment, { ...what, after: account.after(moment) });
-    if (what.kind === 'hands-over') account.tell(moment, { kind: what.kind, peer: what.peer });
-    tellRefusal(account, moment);
+    tellMoves(builder, news);
+    if (stands && !this.#cutOff.has(node)) builder.stands(moment);
+    if (what.kind === 'steps-down') builder.tell(moment, { ...what, after: builder.after(moment) });
+    if (what.kind === 'hands-over') builder.tell(moment, { kind: what.kind, peer: what.peer });
+    tellRefusal(builder, moment);
     // A follower can hear a resumed leader before the app sees that it runs again.
     if (what.kind === 'follows') this.#accepted = moment;
     else if (stands || leaves) this.#accepted = null;
-    const leader = this.#reign && this.#roster.of(this.#reign.node);
-    if (!leader || leader.absence || leader.standing.role !== 'leader') return;
+    const leader = this.#leadership && this.#roster.of(this.#leadership.node);
+    if (!leader || leader.absence || leader.raftState.role !== 'leader') return;
     // It is back before anybody took its place.
     const accepted = this.#accepted;
     if (accepted?.what.kind === 'follows') {
-      account.tell({ ...accepted, at: moment.at }, accepted.what);
-      account.end(moment.at, accepted.what.peer);
+      builder.tell({ ...accepted, at: moment.at }, accepted.what);
+      builder.end(moment.at, accepted.what.peer);
       this.#vacancy = null;
-    } else if (ends && !account.has('notices') && !this.#roster.isHalfPaused) {
-      const { about, parts } = account.story;
+    } else if (ends && !builder.has('notices') && !this.#roster.isHalfPaused) {
+      const { about, parts } = builder.story;
       // Nodes that were away themselves could not notice, however long it took.
       if (parts.some((part) => part.node !== about && part.fact.kind === 'returns'))
-        account.end(moment.at, about);
-      else this.#forget(account.story);
+        builder.end(moment.at, about);
+      else this.#forget(builder.story);
       this.#vacancy = null;
     }
   }
@@ -204,11 +212,11 @@ export class Narrator {
     if (what.kind === 'asks' && !this.#roster.of(node).round?.voters.has(what.peer)) this.#asking = moment;
     if (what.kind === 'asks' || asking?.node !== node) return;
     this.#asking = null;
-    const { round, restless } = this.#roster.of(asking.node);
-    // A leader that stops still votes in the first round of its heir.
-    if (this.#vacancy?.has('hands-over') && round?.began === restless) return;
+    const { round, firstCandidacy } = this.#roster.of(asking.node);
+    // A leader that stops still votes in its successor's first round.
+    if (this.#vacancy?.has('hands-over') && round?.began === firstCandidacy) return;
     const voters = round?.voters;
-    if (!this.#vacancy || !voters || voters.size > MOST_LANES) return;
+    if (!this.#vacancy || !voters || voters.size > MAX_LANES) return;
     this.#explainStepDown(this.#vacancy, voters);
     const together = this.#roster.shortOfQuorum(voters);
     if (together === null) return;
@@ -217,14 +225,14 @@ export class Narrator {
     this.#vacancy.tell(asking, { kind: 'no-quorum', together, voters: voters.size });
   }
 
-  /** The cause of a step-down is the absence that was one too many. */
-  #explainStepDown(account: Account, voters: ReadonlySet<string>): void {
+  /** The cause of a step-down is the absence that broke the quorum. */
+  #explainStepDown(builder: StoryBuilder, voters: ReadonlySet<string>): void {
     if (!this.#stepDown) return;
     const { at, absences } = this.#stepDown;
     this.#stepDown = null;
     const cause = absences.filter(({ node }) => voters.has(node))[voters.size - quorumOf(voters.size)];
     if (cause && at - cause.at < RECENT)
-      account.cause(cause, { kind: 'leaves', how: absenceOf(cause), led: null });
+      builder.cause(cause, { kind: 'leaves', how: absenceOf(cause), led: null });
   }
 
   /** A node that answers long after its stop has started again, in a log that is missing. */
@@ -233,30 +241,31 @@ export class Narrator {
     const absence = this.#roster.absences.find(({ node }) => node === what.peer);
     if (absence?.what.kind !== 'stops' || at - absence.at < RECENT) return;
     this.#roster.forget(what.peer);
-    const account = this.#vacancy;
+    const builder = this.#vacancy;
     // After rounds that failed, the quorum was really gone.
-    if (!account || account.has('in-vain')) return;
-    const { story } = account;
+    if (!builder || builder.has('in-vain')) return;
+    const { story } = builder;
     story.kind = 'election';
-    account.retract(
+    builder.retract(
       (part) => part.fact.kind === 'no-quorum' || (part.node === what.peer && part.at < story.from),
     );
   }
 
   #elect(moment: Evidence, term: string): void {
     const { node, at } = moment;
-    if (this.#reign?.node === node && this.#reign.term === term && moment.line === null) {
+    if (this.#leadership?.node === node && this.#leadership.term === term && moment.line === null) {
       // A remote leader answers again.
       if (this.#vacancy) this.#forget(this.#vacancy.story);
       this.#vacancy = null;
       return;
     }
     // Logs with only milliseconds may have a follower's line before the leader's own.
-    const isKnown = this.#reign?.node === node && this.#reign.term === term;
-    const account = this.#vacancy ?? (isKnown ? this.#reign?.account : null) ?? this.#inHindsight(moment);
-    account.retract(({ fact }) => fact.kind === 'leads');
-    if (this.#missesTerms(moment, term)) account.story.about = null;
-    if (this.#beginsAnew(moment, term)) account.tell(moment, { kind: 'reused-term' });
+    const isKnown = this.#leadership?.node === node && this.#leadership.term === term;
+    const builder =
+      this.#vacancy ?? (isKnown ? this.#leadership?.builder : null) ?? this.#storyFromElection(moment);
+    builder.retract(({ fact }) => fact.kind === 'leads');
+    if (this.#missesTerms(moment, term)) builder.story.about = null;
+    if (this.#beginsAnew(moment, term)) builder.tell(moment, { kind: 'reused-term' });
     const round = moment.what.kind === 'became' ? this.#roster.of(node).round : null;
     if (
       round?.began.what.kind === 'became' &&
@@ -265,19 +274,20 @@ export class Narrator {
     ) {
       const { began, granted, voters } = round;
       const figures = { votes: granted.size, voters: voters.size, took: at - began.at };
-      account.tell(moment, { kind: 'wins', term, after: account.after(began), ...figures });
-    } else account.tell(moment, { kind: 'leads', term, after: account.after(moment) });
+      builder.tell(moment, { kind: 'wins', term, after: builder.after(began), ...figures });
+    } else builder.tell(moment, { kind: 'leads', term, after: builder.after(moment) });
     for (const learner of this.#roster.learners)
-      account.tell({ ...moment, node: learner }, { kind: 'learner' });
-    account.end(at, node);
-    this.#reign = { node, term, account, omen: null };
+      builder.tell({ ...moment, node: learner }, { kind: 'learner' });
+    builder.end(at, node);
+    this.#leadership = { node, term, builder, suspectedCause: null };
     this.#vacancy = null;
     this.#refusals = [];
   }
 
   /** Whether somebody else may have led meanwhile, unseen. Right after a leader's loss, a term that is missing had no winner. */
   #missesTerms({ at, line }: Evidence, term: string): boolean {
-    if (line !== null || !this.#reign || BigInt(term) <= BigInt(this.#reign.term) + 1n) return false;
+    if (line !== null || !this.#leadership || BigInt(term) <= BigInt(this.#leadership.term) + 1n)
+      return false;
     return !this.#vacancy?.story.parts.some((part) => at - part.at < RECENT);
   }
 
@@ -291,16 +301,17 @@ export class Narrator {
     return what.kind === 'became' && hasStarted === true && !this.#isUntold(term);
   }
 
-  /** The beginning of a story that shows only by its election: nobody saw the leader go. */
-  #inHindsight(elected: Evidence): Account {
-    const omen = this.#reign?.omen;
+  /** Begins a story at its election, when nothing recorded the loss of the old leader. */
+  #storyFromElection(elected: Evidence): StoryBuilder {
+    const suspectedCause = this.#leadership?.suspectedCause;
     const first = this.#roster.firstToStand(elected, RECENT);
-    const account = this.#vacate((first ?? elected).at);
-    const before = omen ? account.story.from - omen.moment.at : -1;
-    if (omen && before >= 0 && before < RECENT) account.cause(omen.moment, omen.fact);
-    if (first) account.stands(first);
-    for (const refusal of this.#refusals) if (refusal.at >= account.story.from) tellRefusal(account, refusal);
-    return account;
+    const builder = this.#vacate((first ?? elected).at);
+    const before = suspectedCause ? builder.story.from - suspectedCause.moment.at : -1;
+    if (suspectedCause && before >= 0 && before < RECENT)
+      builder.cause(suspectedCause.moment, suspectedCause.fact);
+    if (first) builder.stands(first);
+    for (const refusal of this.#refusals) if (refusal.at >= builder.story.from) tellRefusal(builder, refusal);
+    return builder;
   }
 
   /** The story of a follower that is cut off while the others go on. */
@@ -315,21 +326,21 @@ export class Narrator {
       else begun.cause(cut, { kind: 'leaves', how: 'cut-off', led: null });
       this.#cutOff.set(node, begun);
     }
-    const account = this.#cutOff.get(node);
-    if (!account) return;
-    if (stands) account.stands(moment);
-    tellMoves(account, news);
-    if (what.kind === 'follows') account.tell(moment, what);
-    const { absence, restless, standing } = this.#roster.of(node);
-    if (standing.role !== 'down' && (absence || restless)) return;
-    account.end(at, this.#reign?.node ?? null);
+    const builder = this.#cutOff.get(node);
+    if (!builder) return;
+    if (stands) builder.stands(moment);
+    tellMoves(builder, news);
+    if (what.kind === 'follows') builder.tell(moment, what);
+    const { absence, firstCandidacy, raftState } = this.#roster.of(node);
+    if (raftState.role !== 'down' && (absence || firstCandidacy)) return;
+    builder.end(at, this.#leadership?.node ?? null);
     this.#cutOff.delete(node);
   }
 
-  #vacate(from: number): Account {
+  #vacate(from: number): StoryBuilder {
     this.#accepted = null;
     this.#stepDown = null;
-    this.#vacancy = this.#begin('election', this.#reign?.node ?? null, from);
+    this.#vacancy = this.#begin('election', this.#leadership?.node ?? null, from);
     // Who was cut off together with the leader is part of its story.
     for (const [node, { story }] of this.#cutOff) {
       const { absence } = this.#roster.of(node);
@@ -341,10 +352,10 @@ export class Narrator {
     return this.#vacancy;
   }
 
-  #begin(kind: Story['kind'], about: string | null, from: number): Account {
-    const account = new Account(kind, about, from);
-    this.stories.push(account.story);
-    return account;
+  #begin(kind: Story['kind'], about: string | null, from: number): StoryBuilder {
+    const builder = new StoryBuilder(kind, about, from);
+    this.stories.push(builder.story);
+    return builder;
   }
 
   #forget(story: Story): void {
@@ -352,16 +363,16 @@ export class Narrator {
   }
 }
 
-function tellMoves(account: Account, { moment, leaves, ends }: News): void {
-  if (leaves) account.leaves(moment);
+function tellMoves(builder: StoryBuilder, { moment, leaves, ends }: News): void {
+  if (leaves) builder.leaves(moment);
   if (!ends) return;
   // It may have left before the story began.
-  account.leaves(ends);
-  account.returns(moment);
+  builder.leaves(ends);
+  builder.returns(moment);
 }
 
-function tellRefusal(account: Account, moment: Evidence): void {
+function tellRefusal(builder: StoryBuilder, moment: Evidence): void {
   const { what } = moment;
   if (what.kind === 'votes' && what.refusal)
-    account.tell(moment, { kind: 'refuses', peer: what.peer, refusal: what.refusal });
+    builder.tell(moment, { kind: 'refuses', peer: what.peer, refusal: what.refusal });
 }

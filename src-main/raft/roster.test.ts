@@ -1,4 +1,4 @@
-import { MOST_NODES } from '@shared/contract/local';
+import { MAX_NODES } from '@shared/contract/local';
 import { expect, it } from 'vitest';
 import { Roster } from './roster';
 
@@ -6,7 +6,7 @@ const voters = (count: number) => new Set(Array.from({ length: count }, (_, inde
 
 it('faults count in the largest local cluster, and are not tried on each pair of more nodes', () => {
   const roster = new Roster();
-  const groups = [...voters(MOST_NODES)].map((node) => [node]);
+  const groups = [...voters(MAX_NODES)].map((node) => [node]);
   let looks = 0;
   roster.takeFault(
     {
@@ -20,5 +20,5 @@ it('faults count in the largest local cluster, and are not tried on each pair of
   );
   expect(roster.shortOfQuorum(voters(32))).toBeNull();
   expect(looks).toBe(0);
-  expect(roster.shortOfQuorum(voters(MOST_NODES))).toBe(1);
+  expect(roster.shortOfQuorum(voters(MAX_NODES))).toBe(1);
 });

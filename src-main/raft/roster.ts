@@ -1,17 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type LinkFault, reachedBy } from '@shared/contract/links';
-import { MOST_NODES } from '@shared/contract/local';
+import { MAX_NODES } from '@shared/contract/local';
 import type { Moment } from '@shared/contract/moments';
 import type { Absence } from '@shared/contract/stories';
-import { MOST_LANES } from '@shared/contract/timeline';
+import { MAX_LANES } from '@shared/contract/timeline';
 import { quorumOf } from '@shared/etcd/quorum';
-import { type Standing, standingAfter, UNKNOWN } from './standing';
+import { type RaftState, nextRaftState, UNKNOWN } from './raft-state';
 
 /** Only this many of the latest link faults count. With more, a story may not mention a lost quorum. */
-const MOST_FAULTS = 20;
+const MAX_FAULTS = 20;
 
 /** Room for the nodes that have a lane, and for as many that only others name. A made-up log can name any number. */
-const MOST_SEATS = 2 * MOST_LANES;
+const MAX_SEATS = 2 * MAX_LANES;
 
 /** A moment, and its index in the timeline. */
 export interface Evidence extends Moment {
@@ -27,14 +27,14 @@ interface Round {
 }
 
 interface Seat {
-  standing: Standing;
+  raftState: RaftState;
   /** What keeps its process from running, and what cut it off. The two begin and end independently. */
   halt: Evidence | null;
   cut: Evidence | null;
   /** `halt`, or else `cut`; null while it takes part. */
   absence: Evidence | null;
   /** When it first stood for election, since it last knew a leader. */
-  restless: Evidence | null;
+  firstCandidacy: Evidence | null;
   round: Round | null;
   hasPreVote: boolean;
   /** Its latest term, and whether its status showed that after a higher one. */
@@ -54,7 +54,7 @@ export class Roster {
   /** The moments at which the voters that are absent now left, the earliest first. */
   get absences(): readonly Evidence[] {
     return [...this.#seats.values()]
-      .flatMap(({ absence, standing }) => (absence && !standing.isLearner ? [absence] : []))
+      .flatMap(({ absence, raftState }) => (absence && !raftState.isLearner ? [absence] : []))
       .sort((one, other) => one.index - other.index);
   }
 
@@ -65,19 +65,19 @@ export class Roster {
 
   /** The learners that run. */
   get learners(): readonly string[] {
-    return [...this.#seats].flatMap(([node, { standing, absence }]) =>
-      standing.isLearner && !absence ? [node] : [],
+    return [...this.#seats].flatMap(([node, { raftState, absence }]) =>
+      raftState.isLearner && !absence ? [node] : [],
     );
   }
 
   take(moment: Evidence): void {
     const { node, what } = moment;
     const seat = this.#seatOf(node);
-    const wasPaused = seat.standing.isPaused;
-    seat.standing = standingAfter(seat.standing, what);
+    const wasPaused = seat.raftState.isPaused;
+    seat.raftState = nextRaftState(seat.raftState, what);
     if (runs(seat)) seat.halt = null;
-    else if (!seat.halt || wasPaused !== seat.standing.isPaused) seat.halt = moment;
-    seat.cut = seat.standing.isCutOff ? (seat.cut ?? moment) : null;
+    else if (!seat.halt || wasPaused !== seat.raftState.isPaused) seat.halt = moment;
+    seat.cut = seat.raftState.isCutOff ? (seat.cut ?? moment) : null;
     seat.absence = seat.halt ?? seat.cut;
     if (what.kind === 'became') {
       seat.lostTerms = moment.line === null && BigInt(what.term) < seat.lastTerm;
@@ -86,28 +86,30 @@ export class Roster {
     if (what.kind === 'asks') seat.round?.voters.add(what.peer);
     if (what.kind === 'hears' && what.granted) seat.round?.granted.add(what.peer);
     if (!isCandidacy(moment)) return;
-    seat.restless ??= moment;
+    seat.firstCandidacy ??= moment;
     seat.round = { began: moment, voters: new Set([node]), granted: new Set([node]) };
-    seat.hasPreVote ||= seat.standing.role === 'pre-candidate';
+    seat.hasPreVote ||= seat.raftState.role === 'pre-candidate';
   }
 
   takeFault(fault: LinkFault, isOver: boolean): void {
     const others = this.#faults.filter((each) => !isDeepStrictEqual(each, fault));
-    this.#faults = isOver ? others : [...others, fault].slice(-MOST_FAULTS);
+    this.#faults = isOver ? others : [...others, fault].slice(-MAX_FAULTS);
   }
 
-  /** Call it after a moment has been told: a node that knows a leader, or starts again, has given up standing. */
+  /**
+   * Call it after the narrator has handled a moment. A node that knows a leader, or restarts, is no longer a candidate.
+   */
   settle({ node, what }: Moment): void {
     const seat = this.#seatOf(node);
-    if (what.kind === 'follows' || what.kind === 'starts' || seat.standing.role === 'leader')
-      seat.restless = null;
+    if (what.kind === 'follows' || what.kind === 'starts' || seat.raftState.role === 'leader')
+      seat.firstCandidacy = null;
   }
 
   /** The first candidacy that led to an election: the winner's, or another one that began at most `within` before that. */
   firstToStand(elected: Moment, within: number): Evidence | undefined {
-    const since = (this.#seats.get(elected.node)?.restless ?? elected).at - within;
+    const since = (this.#seats.get(elected.node)?.firstCandidacy ?? elected).at - within;
     return [...this.#seats.values()]
-      .flatMap(({ restless }) => (restless && restless.at >= since ? [restless] : []))
+      .flatMap(({ firstCandidacy }) => (firstCandidacy && firstCandidacy.at >= since ? [firstCandidacy] : []))
       .sort((one, other) => one.index - other.index)[0];
   }
 
@@ -115,7 +117,7 @@ export class Roster {
   shortOfQuorum(voters: ReadonlySet<string>): number | null {
     const running = [...voters].filter((node) => runs(this.#seats.get(node) ?? newSeat()));
     // Only local clusters have faults. A recording may claim them of more nodes, and each is tried on each pair.
-    const groups = running.length > MOST_NODES ? [running] : [...reachedBy(this.#faults, running).values()];
+    const groups = running.length > MAX_NODES ? [running] : [...reachedBy(this.#faults, running).values()];
     const together = Math.max(0, ...groups.map(({ length }) => length));
     return together < quorumOf(voters.size) ? together : null;
   }
@@ -124,7 +126,7 @@ export class Roster {
   addsUp({ voters, granted }: Round, term: string): boolean {
     if (granted.size < quorumOf(voters.size) || granted.size > voters.size) return false;
     const hasFollower = [...this.#seats.values()].some(
-      ({ standing }) => standing.role === 'follower' && standing.term === term && !standing.isLearner,
+      ({ raftState }) => raftState.role === 'follower' && raftState.term === term && !raftState.isLearner,
     );
     return voters.size > 1 || !hasFollower;
   }
@@ -135,7 +137,7 @@ export class Roster {
 
   #seatOf(node: string): Seat {
     const seat = this.#seats.get(node) ?? newSeat();
-    if (this.#seats.size < MOST_SEATS) this.#seats.set(node, seat);
+    if (this.#seats.size < MAX_SEATS) this.#seats.set(node, seat);
     return seat;
   }
 }
@@ -153,11 +155,11 @@ export function absenceOf({ what }: Moment): Absence {
 
 function newSeat(): Seat {
   return {
-    standing: UNKNOWN,
+    raftState: UNKNOWN,
     halt: null,
     cut: null,
     absence: null,
-    restless: null,
+    firstCandidacy: null,
     round: null,
     hasPreVote: false,
     lastTerm: 0n,
@@ -165,6 +167,6 @@ function newSeat(): Seat {
   };
 }
 
-function runs({ standing }: Seat): boolean {
-  return standing.role !== 'down' && !standing.isPaused;
+function runs({ raftState }: Seat): boolean {
+  return raftState.role !== 'down' && !raftState.isPaused;
 }

@@ -1,6 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { AreaName } from '@shared/contract/contract';
-import type { Risk } from '../base/host';
+import type { Risk } from '../base/host/capabilities';
 import type { Implementer } from './implementer';
 
 /** What an area provides to the engine: its procedures, and what to do when connections or the engine go away. */
@@ -8,14 +8,14 @@ export interface Area<Router> {
   readonly router: Router;
   /** Disposes of what belongs to connections that are gone. */
   readonly retain?: (isThere: (connection: ConnectionRef) => boolean) => void | Promise<void>;
-  /** What the end of the engine would cost now; null for nothing. */
+  /** What quitting now would interrupt or lose; null for nothing. */
   readonly risk?: () => Risk | null | Promise<Risk | null>;
   /** Called once, when the engine ends; the areas registered last are disposed of first. */
   readonly dispose?: () => void | Promise<void>;
 }
 
-/** Opens an area on the ground that all areas share. */
-export type OpenArea<Ground, Name extends AreaName> = (
-  ground: Ground,
+/** Opens an area with the services that all areas share. */
+export type OpenArea<EngineServices, Name extends AreaName> = (
+  services: EngineServices,
   os: Implementer[Name],
 ) => Area<unknown> | Promise<Area<unknown>>;

@@ -2,7 +2,7 @@ import type { ClustersState } from '@shared/contract/local';
 import type { NodeState } from '@shared/contract/nodes';
 import type { Live } from '../base/live';
 
-/** All that somebody with the audience's link may call. Whatever is not listed is refused, so a new procedure is closed to them. */
+/** The procedures that the audience may call. All others are refused, so a new procedure is closed by default. */
 const OPEN: ReadonlySet<string> = new Set([
   'app.hello',
   'app.stage',
@@ -15,7 +15,10 @@ const OPEN: ReadonlySet<string> = new Set([
   'timeline.story',
 ]);
 
-/** The audience sees how the local clusters are, but no keys, recordings or remote clusters, and only the timeline's log lines. */
+/**
+ * The audience sees the state of local clusters and the log lines in their timeline. It sees no keys, recordings or
+ * remote clusters.
+ */
 export function isOpenToAudience(procedure: string, input: unknown): boolean {
   const partOf = (whole: unknown, name: string): unknown => Reflect.get(Object(whole), name);
   const kinds = [input, partOf(input, 'connection')].map((part) => partOf(part, 'kind'));

@@ -1,6 +1,6 @@
 import { ORPCError, ValidationError } from '@orpc/server';
 import { causeText, Failure } from '../base/failure';
-import { inputReason } from '../base/input-reason';
+import { inputReason } from '../base/calls/input-reason';
 import type { Log } from '../base/log';
 
 /**

@@ -14,7 +14,7 @@ it('does not read a value whose call is cancelled while a slow link is still bus
   });
   const passed = new AbortController();
   const caughtUp = () => nextTurn().then(() => passed.abort());
-  const options = { ...callContext({ receipts: { caughtUp } }), path: ['watch', 'event'] };
+  const options = { ...callContext({ delivery: { caughtUp } }), path: ['watch', 'event'] };
   await Promise.allSettled([
     call(procedure, { watch: 'a', seq: 1 }, { ...options, signal: passed.signal }),
     call(procedure, { watch: 'a', seq: 2 }, options),

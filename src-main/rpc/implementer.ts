@@ -10,8 +10,8 @@ import type { CallContext } from './open-streams';
 import { closing } from './streams';
 
 /**
- * These answer with a whole value, and are called for each row that the arrow keys pass. They wait until a slow link is free,
- * because an answer that was sent cannot be cancelled.
+ * These procedures return a whole value, and are called for each row that the arrow keys pass. On a slow link they wait
+ * until earlier answers have arrived, because an answer cannot be cancelled once it is sent.
  */
 const WHOLE_VALUES: ReadonlySet<string> = new Set(['keys.get', 'watch.event']);
 
@@ -31,8 +31,8 @@ export function implementer(log: Log) {
         if (context.isAudience && !isOpenToAudience(path.join('.'), input))
           throw new Failure('VIEW_ONLY', {});
         if (isStream(procedure['~orpc'].outputSchema)) ended = context.streams.add();
-        if (context.receipts && WHOLE_VALUES.has(path.join('.'))) {
-          await context.receipts.caughtUp(signal);
+        if (context.delivery && WHOLE_VALUES.has(path.join('.'))) {
+          await context.delivery.caughtUp(signal);
           signal?.throwIfAborted();
         }
         const result = await next();
@@ -49,10 +49,10 @@ export function implementer(log: Log) {
 }
 
 /** Takes the next value only when the earlier ones have arrived. A slow link then skips states instead of queueing them. */
-async function* paced<T>(source: AsyncIterable<T>, { receipts }: CallContext, signal?: AbortSignal) {
+async function* paced<T>(source: AsyncIterable<T>, { delivery }: CallContext, signal?: AbortSignal) {
   for await (const value of source) {
     yield value;
-    await receipts?.caughtUp(signal);
+    await delivery?.caughtUp(signal);
   }
 }
 

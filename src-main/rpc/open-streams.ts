@@ -1,7 +1,7 @@
 import { Failure } from '../base/failure';
 
-/** Streams that one transport may have open at once. A window with all that it can show has a hundred. */
-export const MOST_STREAMS = 1000;
+/** Streams that one transport may have open at once. A window with every view open uses about a hundred. */
+export const MAX_STREAMS = 1000;
 
 /** The streams that are open on one transport. */
 export class OpenStreams {
@@ -16,7 +16,7 @@ export class OpenStreams {
    * at the limit.
    */
   add(): () => void {
-    if (this.#count >= MOST_STREAMS) throw new Failure('TOO_MANY_STREAMS', { limit: MOST_STREAMS });
+    if (this.#count >= MAX_STREAMS) throw new Failure('TOO_MANY_STREAMS', { limit: MAX_STREAMS });
     this.#count++;
     let isOpen = true;
     return () => {
@@ -26,17 +26,17 @@ export class OpenStreams {
   }
 }
 
-/** What each call is told of the transport that brought it. */
+/** What a call knows about the transport that it came through. */
 export interface CallContext {
   readonly streams: OpenStreams;
-  /** Whether it came by the audience's link. */
+  /** Whether the caller opened the audience URL. */
   readonly isAudience?: boolean;
-  readonly audienceLink?: string;
+  readonly audienceUrl?: string;
   /** Set when the transport can be slow. `caughtUp` waits until nearly everything sent so far has arrived. */
-  readonly receipts?: { caughtUp(signal?: AbortSignal): Promise<void> };
+  readonly delivery?: { caughtUp(signal?: AbortSignal): Promise<void> };
 }
 
-/** For a new transport. */
+/** Creates the context for a new transport. */
 export function callContext(about: Omit<CallContext, 'streams'> = {}): { readonly context: CallContext } {
   return { context: { ...about, streams: new OpenStreams() } };
 }

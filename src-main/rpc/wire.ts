@@ -1,12 +1,12 @@
 import type { Base64 } from '@shared/base64';
 import { wireWith } from '@shared/contract/base/bytes';
-import { asBuffer } from '../base/memory/buffer';
-import { noteCall } from '../base/senders';
+import { asBuffer } from '../base/bytes/buffer';
+import { noteCall } from '../base/calls/window-call';
 
-/** Every window is told the sender of a held write. Characters. */
-const LONGEST_SENDER = 100;
+/** The sender's name goes to every window with a held write, so it is limited. Characters. */
+const MAX_SENDER_LENGTH = 100;
 
-/** Node's own base64, which by itself would skip over anything that is none. */
+/** Node's base64 with validation, because Node alone skips invalid characters. */
 export const nodeBase64: Base64 = {
   toBase64: (bytes) => asBuffer(bytes).toString('base64'),
   fromBase64: (text) => (isBase64(text) ? new Uint8Array(Buffer.from(text, 'base64')) : null),
@@ -23,7 +23,7 @@ interface Arriving<T> {
 
 function readSender<T>({ request: { headers, signal }, next }: Arriving<T>): Promise<T> {
   const { sender } = headers;
-  if (!signal || typeof sender !== 'string' || sender.length > LONGEST_SENDER) return next();
+  if (!signal || typeof sender !== 'string' || sender.length > MAX_SENDER_LENGTH) return next();
   let end = (): void => undefined;
   noteCall(signal, { sender, ended: new Promise<void>((resolve) => (end = resolve)) });
   return next().finally(end);

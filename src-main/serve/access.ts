@@ -29,7 +29,7 @@ export class Access {
   readonly countersign = randomBytes(32).toString('base64url');
   /** Token and key in one, for those who may only watch: see `isOpenToAudience`. */
   readonly #audienceKey = randomBytes(16).toString('base64url');
-  readonly audienceLink: string;
+  readonly audienceUrl: string;
   readonly #now: () => number;
   #ticket: { readonly text: string; readonly until: number } | null = null;
   readonly #cookie: string;
@@ -47,7 +47,7 @@ export class Access {
     this.#hosts = new Set(hostNames(address).map(withPort));
     this.#localhost = withPort('localhost');
     this.origin = `http://${withPort(nameOf(address))}`;
-    this.audienceLink = `http://${withPort(outerNameOf(address))}/?token=${this.#audienceKey}`;
+    this.audienceUrl = `http://${withPort(outerNameOf(address))}/?token=${this.#audienceKey}`;
   }
 
   /**

@@ -21,11 +21,11 @@ async function talk() {
   const log = { info: logged, warn: logged, error: logged };
   const router = {
     app: { present: implementer(log).app.present.handler(() => undefined) },
-    link: os.$context<CallContext>().handler(({ context }) => void (seen.link = context.audienceLink ?? '')),
+    link: os.$context<CallContext>().handler(({ context }) => void (seen.link = context.audienceUrl ?? '')),
     count: os.handler(() => ++seen.calls),
     endless: os.handler(({ signal }) => new Promise(() => void seen.signals.push(signal))),
   } as unknown as ServedRouter;
-  const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log });
+  const server = await startServer({ router, staticFiles: new Map(), host: '127.0.0.1', port: 0, log });
   onTestFinished(() => server.dispose());
   const { host, origin } = new URL(server.url);
   const join = async (key: string) => {

@@ -9,16 +9,16 @@ import { shown } from '@shared/visible-text';
 import * as v from 'valibot';
 import { errorText } from '../base/failure';
 import { dataFolderPath } from '../base/files/data-folder';
-import { mayBePlanted } from '../base/files/owner';
+import { isUntrustedPath } from '../base/files/owner';
 import { openRegular } from '../base/files/regular-file';
 import { DisposableStore } from '../base/lifecycle';
 import { silentLog } from '../base/log';
-import { PRIVATE_FILE } from '../base/private';
+import { PRIVATE_FILE } from '../base/files/modes';
 import { texts } from '../base/texts';
 import { Drill } from '../drills/drill';
 import { builtIn, readDrillFile } from '../drills/library';
 import { readDrill } from '../drills/read-drill';
-import { type Ground, openGround } from '../ground';
+import { type EngineServices, openServices } from '../services';
 import { chosenEtcd } from '../settings/chosen-etcd';
 import { SettingsStore } from '../settings/settings';
 import { homesIn } from '../toolchain/find';
@@ -52,11 +52,11 @@ async function main(parts: DisposableStore, signal: AbortSignal): Promise<number
   if (!v.is(drillSize, nodes)) throw new Error(texts.drill.wrongSize);
   for (const file of [values.html, values.record])
     if (file && !(await isWritable(file))) throw new Error(texts.drill.notWritable(file));
-  const ground = await temporaryGround(parts, values.etcd);
-  await ground.toolchain.looked;
+  const services = await temporaryServices(parts, values.etcd);
+  await services.toolchain.looked;
   signal.throwIfAborted();
   const drill = parts.add(
-    new Drill({ script, nodes, etcdPath: etcdOf(ground, values.etcd), isStepwise: false }, ground),
+    new Drill({ script, nodes, etcdPath: etcdOf(services, values.etcd), isStepwise: false }, services),
   );
   signal.addEventListener('abort', () => drill.dispose());
   tellSteps(drill);
@@ -65,7 +65,7 @@ async function main(parts: DisposableStore, signal: AbortSignal): Promise<number
   if (phase.kind === 'failed') tell(texts.drill.failed(phase.failure));
   process.stdout.write(drill.report(values.json ? 'json' : 'md') ?? '');
   if (values.record && cluster) {
-    const { path } = await ground.recordings.save({ kind: 'local', cluster: cluster.id }, script.title);
+    const { path } = await services.recordings.save({ kind: 'local', cluster: cluster.id }, script.title);
     await save(values.record, createReadStream(path), PRIVATE_FILE);
   }
   if (phase.kind !== 'ended') return NOT_RUN;
@@ -82,12 +82,12 @@ async function scriptOf(name: string): Promise<DrillOrder['script']> {
 }
 
 /**
- * Creates nothing, so a drill that cannot run leaves no empty file behind. Refuses a pipe, which could block for ever, a link,
- * and a folder that another user may have planted.
+ * Creates nothing, so a drill that cannot run leaves no empty file behind. Refuses a pipe, which could block for ever,
+ * a link, and a folder that another user controls.
  */
 async function isWritable(file: string): Promise<boolean> {
   const found = await lstat(file).catch(() => null);
-  if ((found && !found.isFile()) || (await mayBePlanted(resolve(dirname(file))))) return false;
+  if ((found && !found.isFile()) || (await isUntrustedPath(resolve(dirname(file))))) return false;
   // The final slash makes the check fail for a parent that is not a folder.
   const paths = [`${dirname(file)}/`, ...(found ? [file] : [])];
   return Promise.all(paths.map((path) => access(path, constants.W_OK))).then(
@@ -104,7 +104,7 @@ async function save(file: string, content: Parameters<typeof writeFile>[1], mode
 }
 
 /** Finds the etcds that the app would find, but leaves its data folder alone. */
-async function temporaryGround(parts: DisposableStore, etcd = ''): Promise<Ground> {
+async function temporaryServices(parts: DisposableStore, etcd = ''): Promise<EngineServices> {
   const dataFolder = await mkdtemp(join(tmpdir(), 'quorate-'));
   parts.defer(() => rm(dataFolder, { recursive: true, force: true }));
   // Drills that run at the same time must not all try the same ports first.
@@ -113,13 +113,13 @@ async function temporaryGround(parts: DisposableStore, etcd = ''): Promise<Groun
   const settings = new SettingsStore(dataFolder, silentLog);
   settings.update({ etcdPath: own });
   const path = [...(await homesIn(join(dataFolderPath(), 'etcd'))), process.env['PATH']].join(delimiter);
-  return openGround(
+  return openServices(
     { dataFolder, settings, host: headlessHost(__dirname, false), log: silentLog, path },
     parts,
   );
 }
 
-function etcdOf({ toolchain }: Ground, wanted = ''): string {
+function etcdOf({ toolchain }: EngineServices, wanted = ''): string {
   const usable = toolchain.state.value.installs.filter(({ problem }) => problem === null);
   const found = usable.find(({ source, version }) =>
     isPath(wanted) ? source === 'settings' : wanted === '' || `${version ?? ''}.`.startsWith(`${wanted}.`),

@@ -5,10 +5,16 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { errorText, systemErrorCode } from '../base/failure';
 import type { Log } from '../base/log';
-import { pageHeaders, type SiteFile } from '../base/site';
+import { pageHeaders, type StaticFile } from '../base/host/static-files';
 import { texts } from '../base/texts';
 import type { Access } from './access';
-import { DOOR_SCRIPT_PATH, doorScript, signedInPage, signInPage, tooManyCookiesPage } from './door-pages';
+import {
+  SIGN_IN_SCRIPT_PATH,
+  signInScript,
+  signedInPage,
+  signInPage,
+  tooManyCookiesPage,
+} from './sign-in-pages';
 import { pinnedPage } from './pinned-page';
 
 const HTML = 'text/html; charset=utf-8';
@@ -31,11 +37,11 @@ const LINGER_MS = 1000;
  * plain request there tells a page whether its key is still valid.
  */
 export function requestListener(
-  site: ReadonlyMap<string, SiteFile>,
+  staticFiles: ReadonlyMap<string, StaticFile>,
   access: Access,
   log: Log,
 ): RequestListener {
-  const files = readingOnce(site);
+  const files = readingOnce(staticFiles);
   return (request, response) => {
     response.once('finish', () => {
       if (response.statusCode === 401 || response.statusCode === 421)
@@ -55,7 +61,7 @@ export function requestListener(
  */
 export function refuseUnreadable(error: Error, socket: Duplex): void {
   if (systemErrorCode(error) !== 'HPE_HEADER_OVERFLOW') socket.destroy();
-  // The rest of the request fails again. It is read all the same, or the browser would get a reset in place of the page.
+  // The rest of the request fails again. It is read anyway, or the browser would get a reset in place of the page.
   else if (socket.writable) {
     const head = `HTTP/1.1 431 Request Header Fields Too Large\r\nContent-Type: ${HTML}\r\nConnection: close`;
     socket.end(`${head}\r\n\r\n${tooManyCookiesPage}`);
@@ -66,7 +72,7 @@ export function refuseUnreadable(error: Error, socket: Duplex): void {
 /** Reads a file of the window by its path; undefined when there is none. */
 type Files = (path: string) => Promise<Content> | undefined;
 
-interface Content extends SiteFile {
+interface Content extends StaticFile {
   readonly body: Buffer;
   /** About a quarter of the size for scripts, which matters through a tunnel. */
   readonly gzipped: Buffer;
@@ -74,15 +80,15 @@ interface Content extends SiteFile {
 }
 
 /** Reads and compresses each file once, at its first request. */
-function readingOnce(site: ReadonlyMap<string, SiteFile>): Files {
+function readingOnce(staticFiles: ReadonlyMap<string, StaticFile>): Files {
   const contents = new Map<string, Promise<Content>>();
-  const read = async (path: string, found: SiteFile): Promise<Content> => {
+  const read = async (path: string, found: StaticFile): Promise<Content> => {
     const body = await readFile(found.file);
-    const content = path === '/' ? await pinnedPage(body, site) : { body };
+    const content = path === '/' ? await pinnedPage(body, staticFiles) : { body };
     return { ...found, ...content, gzipped: await promisify(gzip)(content.body) };
   };
   return (path) => {
-    const found = site.get(path);
+    const found = staticFiles.get(path);
     if (!found) return undefined;
     const content = contents.get(path) ?? read(path, found);
     contents.set(path, content);
@@ -128,8 +134,8 @@ async function answer(
     send(response, LET_IN, HTML, signedInPage(token, null), { 'set-cookie': access.sessionCookie });
     return;
   }
-  if (path === DOOR_SCRIPT_PATH) {
-    send(response, 200, SCRIPT, doorScript);
+  if (path === SIGN_IN_SCRIPT_PATH) {
+    send(response, 200, SCRIPT, signInScript);
     return;
   }
   if (path === '/rpc' && access.hasKey(request)) {

@@ -3,12 +3,12 @@ import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
 import { fileLog } from '../base/files/file-log';
-import { withoutFloods } from '../base/log';
-import { readSite } from '../base/site';
-import { startTrouble } from '../base/start-trouble';
+import { withRateLimit } from '../base/log';
+import { readStaticFiles } from '../base/host/static-files';
+import { startupErrorText } from '../base/host/startup-error';
 import { texts } from '../base/texts';
-import { logUnexpected } from '../base/unexpected';
-import { endOf, type Engine, startEngine } from '../engine';
+import { logUncaughtErrors } from '../base/host/uncaught-errors';
+import { disposeWhenStarted, type Engine, startEngine } from '../engine';
 import { SettingsStore } from '../settings/settings';
 import { headlessHost } from './host';
 import { parseOptions, type ServeOptions } from './options';
@@ -26,17 +26,17 @@ async function serve(options: ServeOptions): Promise<void> {
   });
   try {
     const folder = store.add(await openDataFolder(dataFolderPath(), 'serve'));
-    const log = withoutFloods(fileLog(join(folder.path, 'log', 'engine.log')));
-    logUnexpected(log);
-    const site = await readSite(join(__dirname, '..', 'renderer'));
+    const log = withRateLimit(fileLog(join(folder.path, 'log', 'engine.log')));
+    logUncaughtErrors(log);
+    const staticFiles = await readStaticFiles(join(__dirname, '..', 'renderer'));
     const host = headlessHost(__dirname, options.terminal);
     const settings = new SettingsStore(folder.path, log);
     const starting = startEngine({ dataFolder: folder.path, settings, host, log });
-    store.add(endOf(starting));
+    store.add(disposeWhenStarted(starting));
     engine = await starting;
     const { router } = engine;
     // Disposed of before the engine, so that a closing engine gets no more requests.
-    const server = store.add(await startServer({ ...options, router, site, log }));
+    const server = store.add(await startServer({ ...options, router, staticFiles, log }));
     if (store.disposed) return;
     await folder.tellAddress(server.url);
     say(texts.commandLine.at(server.url));
@@ -86,7 +86,7 @@ function explain(error: unknown, options: ServeOptions): string {
   const code = systemErrorCode(error);
   if (code === 'EADDRINUSE') return texts.start.portTaken(options.port);
   if (code === 'EADDRNOTAVAIL') return texts.start.addressElsewhere(options.host);
-  return startTrouble(error);
+  return startupErrorText(error);
 }
 
 function say(line: string): void {

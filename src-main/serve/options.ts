@@ -46,9 +46,9 @@ export function parseOptions(args: readonly string[], machine: Machine = process
 }
 
 /**
- * A server that had our address and port before can leave cached scripts or a service worker in the browser, which then get
- * the session. An attacker can prepare every port in minutes, but not 16 million loopback addresses. We keep 127.0.0.1 on
- * macOS, which has no other, and when the browser may come through a forwarded port.
+ * A server that had our address and port before can leave cached scripts or a service worker in the browser, which then
+ * get the session. A random port alone is too easy to guess; one of 16 million loopback addresses is not. We keep
+ * 127.0.0.1 on macOS, which has no other, and when the browser may come through a forwarded port.
  */
 function defaultHost(port: number, { platform, env }: Machine): string {
   const hasDisplay = ['DISPLAY', 'WAYLAND_DISPLAY'].some((name) => env[name]);

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import type { SiteFile } from '../base/site';
+import type { StaticFile } from '../base/host/static-files';
 
 interface PinnedPage {
   readonly body: Buffer;
@@ -13,9 +13,12 @@ interface PinnedPage {
  * another user's server may have our address. Browsers check the hashes since Chrome 127, Safari 18 and Firefox 138.
  * Reads all scripts, and fails when one cannot be read.
  */
-export async function pinnedPage(page: Buffer, site: ReadonlyMap<string, SiteFile>): Promise<PinnedPage> {
+export async function pinnedPage(
+  page: Buffer,
+  staticFiles: ReadonlyMap<string, StaticFile>,
+): Promise<PinnedPage> {
   const integrity: Record<string, string> = {};
-  for (const [path, { file }] of site)
+  for (const [path, { file }] of staticFiles)
     if (path.endsWith('.js')) integrity[path] = hashOf(await readFile(file));
   const map = JSON.stringify({ integrity });
   const html = String(page).replace(/(?=<script)/, `<script type="importmap">${map}</script>`);

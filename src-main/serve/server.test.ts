@@ -7,7 +7,13 @@ import { startServer } from './server';
 /** Starts a server whose procedures are never called. */
 async function serve() {
   const router = {} as unknown as ServedRouter;
-  const server = await startServer({ router, site: new Map(), host: '127.0.0.1', port: 0, log: silentLog });
+  const server = await startServer({
+    router,
+    staticFiles: new Map(),
+    host: '127.0.0.1',
+    port: 0,
+    log: silentLog,
+  });
   onTestFinished(() => server.dispose());
   return server;
 }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import type { Log } from '../base/log';
-import type { SiteFile } from '../base/site';
+import type { StaticFile } from '../base/host/static-files';
 import type { ServedRouter } from '../areas';
 import { Access } from './access';
 import { capHttpConnections } from './connection-cap';
@@ -11,7 +11,7 @@ import { serveSockets } from './sockets';
 
 export interface ServerOptions {
   readonly router: ServedRouter;
-  readonly site: ReadonlyMap<string, SiteFile>;
+  readonly staticFiles: ReadonlyMap<string, StaticFile>;
   /** An IP address. */
   readonly host: string;
   /** 0 for any free port. */
@@ -29,7 +29,13 @@ export interface RunningServer extends Disposable {
  * Serves the window and the contract over HTTP. Rejects with Node's error (EADDRINUSE, EACCES) when it cannot
  * listen.
  */
-export async function startServer({ router, site, host, port, log }: ServerOptions): Promise<RunningServer> {
+export async function startServer({
+  router,
+  staticFiles,
+  host,
+  port,
+  log,
+}: ServerOptions): Promise<RunningServer> {
   const store = new DisposableStore();
   const server = createServer();
   capHttpConnections(server);
@@ -44,7 +50,7 @@ export async function startServer({ router, site, host, port, log }: ServerOptio
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('the server has no port');
   const access = new Access(host, address.port);
-  server.on('request', requestListener(site, access, log));
+  server.on('request', requestListener(staticFiles, access, log));
   server.on('clientError', refuseUnreadable);
   store.add(serveSockets(server, router, { access, log }));
   return {

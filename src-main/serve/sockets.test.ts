@@ -30,7 +30,7 @@ async function served(router: object, { autoPong = true } = {}) {
   store.defer(() => void server.close());
   const access = {
     isAudience: () => false,
-    audienceLink: '',
+    audienceUrl: '',
     countersign: '',
     refusedUpgrade: () => null,
   };
@@ -144,7 +144,7 @@ it('refused upgrades are closed although the other side does not, and are logged
   store.defer(() => void server.close());
   const access = {
     isAudience: () => false,
-    audienceLink: '',
+    audienceUrl: '',
     countersign: '',
     refusedUpgrade: () => 'no-session' as const,
   };

@@ -6,7 +6,7 @@ import {
   announcementOf,
   LONG_MESSAGE_BYTES,
   MAX_MESSAGE_BYTES,
-  MOST_TRAVEL_MS,
+  MAX_TRAVEL_MS,
   travelMs,
 } from '@shared/socket';
 import { type WebSocket, WebSocketServer } from 'ws';
@@ -16,8 +16,8 @@ import type { Log } from '../base/log';
 import type { ServedRouter } from '../areas';
 import type { Access } from './access';
 import { MAX_CONNECTIONS } from './connection-cap';
-import { Receipts } from './receipts';
-import { Unanswered } from './unanswered';
+import { DeliveryTracker } from './delivery-tracker';
+import { RequestBackpressure } from './backpressure';
 import { callContext } from '../rpc/open-streams';
 import { wire } from '../rpc/wire';
 
@@ -38,7 +38,7 @@ export function serveSockets(
     access,
     log,
   }: {
-    access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceLink' | 'countersign'>;
+    access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceUrl' | 'countersign'>;
     log: Log;
   },
 ): Disposable {
@@ -61,11 +61,11 @@ export function serveSockets(
     const isAudience = access.isAudience(request);
     socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
     if (!isAudience) socket.send(greetingOf(access.countersign));
-    const receipts = new Receipts(socket);
-    const options = callContext({ isAudience, audienceLink: access.audienceLink, receipts });
+    const delivery = new DeliveryTracker(socket);
+    const options = callContext({ isAudience, audienceUrl: access.audienceUrl, delivery });
     // The library only sends on this. Its own listener would print a malformed message on the terminal, unescaped.
-    const peer = { send: keepAlive(socket, request.socket, receipts), addEventListener: () => undefined };
-    const unanswered = new Unanswered(socket);
+    const peer = { send: keepAlive(socket, request.socket, delivery), addEventListener: () => undefined };
+    const unanswered = new RequestBackpressure(socket);
     socket.binaryType = 'arraybuffer';
     socket.addEventListener('message', (event) => {
       const data = event.data as string | ArrayBuffer;
@@ -104,7 +104,7 @@ export function serveSockets(
  * Pings the page, and closes its socket when it stays silent. Returns the function to send with: it announces long messages,
  * and gives them time to cross a slow link.
  */
-function keepAlive(socket: WebSocket, connection: Duplex, receipts: Receipts) {
+function keepAlive(socket: WebSocket, connection: Duplex, delivery: DeliveryTracker) {
   let isSilent = false;
   let heardAt = performance.now();
   /** Until when a ping may wait behind long messages. */
@@ -112,7 +112,7 @@ function keepAlive(socket: WebSocket, connection: Duplex, receipts: Receipts) {
   const beat = setInterval(() => {
     if (isSilent && performance.now() > busyUntil) socket.terminate();
     isSilent = true;
-    receipts.ping();
+    delivery.ping();
   }, PING_EVERY_MS);
   socket.once('close', () => clearInterval(beat));
   // Any bytes count, because a pong waits behind a long request.
@@ -125,11 +125,11 @@ function keepAlive(socket: WebSocket, connection: Duplex, receipts: Receipts) {
     if (bytes > LONG_MESSAGE_BYTES) {
       const arrivesBy = Math.max(performance.now(), busyUntil) + travelMs(bytes);
       // A stream of long messages must not keep a page that is gone.
-      busyUntil = Math.min(arrivesBy, heardAt + MOST_TRAVEL_MS);
+      busyUntil = Math.min(arrivesBy, heardAt + MAX_TRAVEL_MS);
       socket.send(announcementOf(bytes));
     }
     socket.send(data);
-    receipts.add(bytes);
+    delivery.add(bytes);
   };
 }
 

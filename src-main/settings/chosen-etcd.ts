@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { isOfAnotherUser, mayBePlanted } from '../base/files/owner';
+import { isOfAnotherUser, isUntrustedPath } from '../base/files/owner';
 import { readRegular } from '../base/files/regular-file';
 
 /**
@@ -10,7 +10,7 @@ import { readRegular } from '../base/files/regular-file';
 export async function chosenEtcd(dataFolder: string): Promise<string | null> {
   const file = join(dataFolder, 'settings.json');
   try {
-    if ((await mayBePlanted(file)) || (await isOfAnotherUser(dataFolder)) || (await isOfAnotherUser(file)))
+    if ((await isUntrustedPath(file)) || (await isOfAnotherUser(dataFolder)) || (await isOfAnotherUser(file)))
       return null;
     return v.parse(v.object({ etcdPath: v.string() }), JSON.parse(await readRegular(file))).etcdPath;
   } catch {

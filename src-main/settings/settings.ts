@@ -3,8 +3,8 @@ import { type Settings, settingsValues, type SettingsState } from '@shared/contr
 import * as v from 'valibot';
 import { Failure } from '../base/failure';
 import { FileFormat } from '../base/files/file-format';
-import { KeptFile } from '../base/files/kept-file';
-import { inputReason } from '../base/input-reason';
+import { StoredFile } from '../base/files/stored-file';
+import { inputReason } from '../base/calls/input-reason';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 
@@ -28,7 +28,7 @@ export type SettingsChange = v.InferOutput<typeof stored>;
 
 /** The user's settings, in `settings.json` of the data folder. */
 export class SettingsStore {
-  readonly #file: KeptFile<SettingsChange>;
+  readonly #file: StoredFile<SettingsChange>;
   readonly #state: LiveValue<SettingsState>;
 
   /**
@@ -38,7 +38,7 @@ export class SettingsStore {
    */
   constructor(dataFolder: string, log: Log, now: () => Date = () => new Date()) {
     const path = join(dataFolder, 'settings.json');
-    this.#file = new KeptFile({ path, format: settingsFormat, what: 'settings', log, now });
+    this.#file = new StoredFile({ path, format: settingsFormat, what: 'settings', log, now });
     const settings = changed(defaultSettings, this.#file.content ?? {});
     this.#state = new LiveValue(this.#stateOf(settings));
   }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { HostCapabilities } from '../base/host';
+import type { HostCapabilities } from '../base/host/capabilities';
 import type { Log } from '../base/log';
 import type { Connections } from '../connections/connections';
 import type { Area } from '../rpc/area';

@@ -1,11 +1,11 @@
 import { errorText } from '../base/failure';
 import { writeAtomically } from '../base/files/atomic-file';
-import { refuseForeign } from '../base/files/own-folder';
+import { assertFolderIsOurs } from '../base/files/own-folder';
 import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import type { Log } from '../base/log';
 
-/** A file with the endpoints of now in one line, as in ETCDCTL_ENDPOINTS, for the etcdctl of a terminal. */
+/** A file with the current endpoints on one line, as in ETCDCTL_ENDPOINTS, for the etcdctl of a terminal. */
 export class LiveEndpoints implements Disposable {
   readonly #endpoints: Live<string>;
   readonly #following: Disposable;
@@ -40,7 +40,7 @@ export class LiveEndpoints implements Disposable {
   #write(): void {
     const { value } = this.#endpoints;
     if (value === this.#written) return;
-    refuseForeign(this.file);
+    assertFolderIsOurs(this.file);
     writeAtomically(this.file, `${value}\n`);
     this.#written = value;
   }

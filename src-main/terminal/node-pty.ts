@@ -24,7 +24,7 @@ export async function loadNodePty(): Promise<SpawnPty> {
 function open(spawn: typeof NodePtyModule.spawn, start: PtyStart): NodePtyModule.IPty {
   const { file, args, env, folder, size } = start;
   try {
-    // No encoding, for raw bytes. On Windows text arrives all the same.
+    // No encoding, for raw bytes. On Windows text arrives anyway.
     const options = { env: { ...env }, cwd: folder, cols: size.columns, rows: size.rows, encoding: null };
     return spawn(file, [...args], { ...options, name: env['TERM'] ?? 'xterm-256color' });
   } catch (error) {

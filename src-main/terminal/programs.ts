@@ -1,7 +1,7 @@
 import { access, constants, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { mayBePlanted } from '../base/files/owner';
-import { PRIVATE_FOLDER } from '../base/private';
+import { isUntrustedPath } from '../base/files/owner';
+import { PRIVATE_FOLDER } from '../base/files/modes';
 import type { ConnectionShell } from '../connections/remote-shell';
 import { etcdctlScript, type ScriptOptions } from './etcdctl-script';
 import type { LiveEndpoints } from './live-endpoints';
@@ -25,7 +25,8 @@ export async function linkPrograms(
   if (etcdctl === null) return bin;
   await writeFile(join(bin, 'etcdctl'), etcdctlScript(etcdctl, live, shell), { mode: 0o700 });
   const etcdutl = join(dirname(etcdctl), 'etcdutl');
-  if ((await runs(etcdutl)) && !(await mayBePlanted(etcdutl))) await symlink(etcdutl, join(bin, 'etcdutl'));
+  if ((await runs(etcdutl)) && !(await isUntrustedPath(etcdutl)))
+    await symlink(etcdutl, join(bin, 'etcdutl'));
   return bin;
 }
 

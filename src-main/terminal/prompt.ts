@@ -1,4 +1,4 @@
-/** What a shell shows before the user's own prompt, so that nobody takes one cluster for another. */
+/** What a shell shows before the user's own prompt, so that the user does not confuse clusters. */
 export interface Prompt {
   readonly name: string;
   /** The number of the connection's colour in `connectionColours`. */

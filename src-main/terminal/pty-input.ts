@@ -7,8 +7,8 @@ import { pause } from '../base/live';
 const AGAIN_MS = 10;
 
 /**
- * What is typed into a terminal, in order. Written as far as the system takes it: a stream of Node's tries again without end, in which
- * nothing else happens, when the program does not read. A shell that waits until we have read what it writes never would.
+ * Queues a terminal's input, and writes only as much as the system accepts. A Node stream would retry in a busy loop
+ * while the program does not read, and would deadlock with a shell that waits for us to read its output.
  */
 export class PtyInput {
   readonly #socket: Pick<Socket, 'destroyed'>;

@@ -8,15 +8,15 @@ describe('the scrollback', () => {
   it('holds exactly the last bytes that were written, wherever they are read from', () => {
     const writes = fc.array(fc.uint8Array({ maxLength: 30 }), { maxLength: 20 });
     fc.assert(
-      fc.property(writes, fc.nat(200), fc.nat(40), (chunks, after, most) => {
+      fc.property(writes, fc.nat(200), fc.nat(40), (chunks, after, max) => {
         const scrollback = new Scrollback(32);
         for (const chunk of chunks) scrollback.append(chunk);
         const all = Buffer.concat(chunks);
-        const { from, data } = scrollback.read(after, most);
+        const { from, data } = scrollback.read(after, max);
         expect(scrollback.end).toBe(all.length);
         expect(scrollback.first).toBe(Math.max(0, all.length - 32));
         expect(from).toBeGreaterThanOrEqual(Math.min(after, all.length));
-        expect(Buffer.from(data)).toEqual(all.subarray(from, from + most));
+        expect(Buffer.from(data)).toEqual(all.subarray(from, from + max));
       }),
     );
   });

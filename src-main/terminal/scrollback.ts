@@ -27,12 +27,12 @@ export class Scrollback {
   }
 
   /**
-   * Up to `most` bytes from `after` on. If those were dropped, starts at the first whole line available: half an
+   * Up to `max` bytes from `after` on. If those were dropped, starts at the first whole line available: half an
    * escape sequence or character at the start would show as garbage.
    */
-  read(after: number, most: number): { from: number; data: Uint8Array } {
+  read(after: number, max: number): { from: number; data: Uint8Array } {
     const from = after < this.first ? this.#firstLine() : Math.min(after, this.#end);
-    const data = new Uint8Array(Math.min(most, this.#end - from));
+    const data = new Uint8Array(Math.min(max, this.#end - from));
     const at = from % this.#ring.length;
     const head = this.#ring.subarray(at, Math.min(at + data.length, this.#ring.length));
     data.set(head);

@@ -13,7 +13,7 @@ import {
 import type { Shell } from './shell';
 
 /** Characters of a name that a prompt shows, at most. */
-const MOST_OF_NAME = 60;
+const MAX_NAME_LENGTH = 60;
 
 /** What a shell must have, whatever the user's own start-up files do. */
 export interface ShellSetting {
@@ -171,7 +171,7 @@ function keptAll({ env, prompt }: ShellSetting): Record<string, string> {
 
 /** A member's name is its server's text: nothing of it moves the cursor, and a long one leaves room to type. */
 function promptName({ name }: Prompt): string {
-  return visibleLine(name).slice(0, MOST_OF_NAME);
+  return visibleLine(name).slice(0, MAX_NAME_LENGTH);
 }
 
 function quote(text: string): string {

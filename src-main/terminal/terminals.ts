@@ -5,7 +5,7 @@ import { homedir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { PRIVATE_FILE, PRIVATE_FOLDER } from '../base/private';
+import { PRIVATE_FILE, PRIVATE_FOLDER } from '../base/files/modes';
 import {
   MAX_TERMINALS,
   type TerminalInfo,
@@ -14,7 +14,7 @@ import {
 } from '@shared/contract/terminal';
 import type { ConnectionShell } from '../connections/remote-shell';
 import { Failure } from '../base/failure';
-import { refuseForeign } from '../base/files/own-folder';
+import { assertFolderIsOurs } from '../base/files/own-folder';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
@@ -165,7 +165,7 @@ export class Terminals implements Disposable {
     const { platform } = process;
     const shell = chooseShell({ platform, env: base, loginShell: loginShell(), runs });
     if (!shell) throw new Failure('TERMINAL_UNAVAILABLE', { reason: { kind: 'no-shell' } });
-    refuseForeign(folder);
+    assertFolderIsOurs(folder);
     await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
     const atStart = given.env['ETCDCTL_ENDPOINTS'] ?? '';
     const { log } = this.#options;

@@ -72,7 +72,7 @@ function barOf(samples: readonly ClientSample[]): ClientBar {
   const [from, to] = [samples[0]?.at ?? 0, (samples.at(-1)?.at ?? 0) + SAMPLE];
   const seconds = (to - from) / 1e6;
   const latencies = samples.flatMap(({ latency }) => latency ?? []);
-  const worst = (figure: 'p50' | 'p99') => latencies.reduce((most, each) => Math.max(most, each[figure]), 0);
+  const worst = (figure: 'p50' | 'p99') => latencies.reduce((max, each) => Math.max(max, each[figure]), 0);
   return {
     from,
     to,

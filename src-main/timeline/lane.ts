@@ -1,6 +1,6 @@
 import type { Moment } from '@shared/contract/moments';
 import { type Frame, type Phase, phases, type Span } from '@shared/contract/timeline';
-import { phaseOf, standingAfter, UNKNOWN } from '../raft/standing';
+import { phaseOf, nextRaftState, UNKNOWN } from '../raft/raft-state';
 import { countUpTo, insert, spaced } from './in-order';
 
 type Look = Omit<Span, 'from' | 'to'>;
@@ -23,13 +23,13 @@ const MARKED = new Set<Moment['what']['kind']>([
 /** Pixels between two such signs, at least. */
 const MARKS_APART = 2;
 
-/** What one node was over time. */
+/** The states of one node over time. */
 export class Lane {
   readonly #moments: Moment[] = [];
   readonly #marks: Moment[] = [];
   readonly #ofPhase = new Map<Phase, Turn[]>();
   #turns: Turn[] = [];
-  #standing = UNKNOWN;
+  #raftState = UNKNOWN;
   /** Whether a moment came late, so that the turns must be found again. */
   #isStale = false;
 
@@ -39,8 +39,8 @@ export class Lane {
     if (!this.#isStale) this.#follow(moment);
   }
 
-  marks({ from, to, pixels }: Frame, most = Infinity): readonly Moment[] {
-    return spaced(this.#marks, from, to, Math.max(0, to - from) / Math.min(most, pixels / MARKS_APART));
+  marks({ from, to, pixels }: Frame, max = Infinity): readonly Moment[] {
+    return spaced(this.#marks, from, to, Math.max(0, to - from) / Math.min(max, pixels / MARKS_APART));
   }
 
   /**
@@ -71,7 +71,7 @@ export class Lane {
     this.#isStale = false;
     this.#turns = [];
     this.#ofPhase.clear();
-    this.#standing = UNKNOWN;
+    this.#raftState = UNKNOWN;
     for (const moment of this.#moments) this.#follow(moment);
   }
 
@@ -79,15 +79,15 @@ export class Lane {
     // Unless its end was seen, nobody knows what it was since its last line.
     if (what.kind === 'starts' && what.quietSince !== null)
       this.#follow({ at: Math.min(at, what.quietSince), what: { kind: 'unseen', why: 'log-ends' } });
-    const standing = standingAfter(this.#standing, what);
-    if (standing === this.#standing) return;
-    this.#standing = standing;
+    const raftState = nextRaftState(this.#raftState, what);
+    if (raftState === this.#raftState) return;
+    this.#raftState = raftState;
     const last = this.#turns.at(-1);
-    const { term, isCutOff } = standing;
+    const { term, isCutOff } = raftState;
     const turn = {
       at: Math.max(at, last?.at ?? at),
       until: Infinity,
-      phase: phaseOf(standing),
+      phase: phaseOf(raftState),
       term,
       isCutOff,
     };

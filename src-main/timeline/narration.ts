@@ -1,13 +1,13 @@
 import type { Moment } from '@shared/contract/moments';
 import type { Story } from '@shared/contract/stories';
-import { restAfter } from '../base/pace/backoff';
-import { eachInSlices } from '../base/pace/slices';
+import { cooldownMs } from '../base/scheduling/backoff';
+import { eachInSlices } from '../base/scheduling/slices';
 import { Narrator } from '../raft/narrator';
 
 /** Up to this many moments are retold without a break. A full timeline of 50,000 took 200 to 500 ms. */
-const MOST_AT_ONCE = 2000;
+const MAX_AT_ONCE = 2000;
 
-/** The stories of a timeline. A narrator needs its moments in order, so a late moment means that all are told again. */
+/** The stories of a timeline. A narrator needs its moments in order, so a late moment rebuilds all stories. */
 export class Narration {
   #narrator = new Narrator();
   /** How often the past has changed, and how many of those changes the narrator knows. */
@@ -43,7 +43,7 @@ export class Narration {
 
   /** As `all`, but many moments are retold in slices. Until then it returns the previous stories. */
   get soFar(): readonly Story[] {
-    if (this.moments().length <= MOST_AT_ONCE) return this.all;
+    if (this.moments().length <= MAX_AT_ONCE) return this.all;
     if (this.#isOutdated) this.#retelling ??= this.#retell();
     return this.#narrator.stories;
   }
@@ -62,7 +62,7 @@ export class Narration {
     const [narrator, changes, startedAt] = [new Narrator(), this.#changes, performance.now()];
     const heard = [...this.moments()];
     await eachInSlices(undefined, heard, (moment) => narrator.hear(moment));
-    setTimeout(() => this.#rested(), restAfter(performance.now() - startedAt)).unref();
+    setTimeout(() => this.#rested(), cooldownMs(performance.now() - startedAt)).unref();
     if (this.#knownChanges >= changes) return;
     [this.#narrator, this.#knownChanges] = [narrator, changes];
     for (const moment of this.moments().slice(heard.length)) this.append(moment);

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { LogLine, Recording } from '@shared/contract/timeline';
 import { Failure } from '../base/failure';
-import { onDisk } from '../base/files/file-failure';
-import { refuseForeign } from '../base/files/own-folder';
+import { withFileFailures } from '../base/files/file-failure';
+import { assertFolderIsOurs } from '../base/files/own-folder';
 import { type Disposable, toDisposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
-import { eachInSlices } from '../base/pace/slices';
-import { PRIVATE_FOLDER } from '../base/private';
-import { type Lent, Shared } from '../base/shared';
+import { eachInSlices } from '../base/scheduling/slices';
+import { PRIVATE_FOLDER } from '../base/files/modes';
+import { type Held, RefCounted } from '../base/ref-counted';
 import { orCancelled } from '../etcd/signals';
 import { Entry } from '../logs/entry';
 import type { LineSource } from '../logs/view';
@@ -37,7 +37,7 @@ export class Recordings implements Disposable {
   readonly #folder: string;
   readonly #timelines: Pick<Timelines, 'hold'>;
   readonly #all = new LiveValue<Recording[]>([]);
-  readonly #open = new Map<string, Shared<Disposable & { readonly run: Promise<Run> }>>();
+  readonly #open = new Map<string, RefCounted<Disposable & { readonly run: Promise<Run> }>>();
 
   constructor(folder: string, timelines: Pick<Timelines, 'hold'>) {
     this.#folder = folder;
@@ -90,13 +90,13 @@ export class Recordings implements Disposable {
   }
 
   /** Throws NOT_FOUND, CANCELLED, and as `readRecording`. */
-  async hold(id: string, signal?: AbortSignal): Promise<Lent<Run>> {
+  async hold(id: string, signal?: AbortSignal): Promise<Held<Run>> {
     const path = await this.#pathOf(id);
     const load = () => {
       const abort = new AbortController();
       return { run: runOf(path, abort.signal), dispose: () => abort.abort() };
     };
-    const shared = this.#open.get(id) ?? new Shared(load, LINGER_MS);
+    const shared = this.#open.get(id) ?? new RefCounted(load, LINGER_MS);
     this.#open.set(id, shared);
     const held = shared.hold();
     try {
@@ -110,8 +110,8 @@ export class Recordings implements Disposable {
   /** Throws NOT_FOUND, and as `fileFailure`. */
   async remove(id: string): Promise<void> {
     const path = await this.#pathOf(id);
-    refuseForeign(path);
-    await onDisk(path, 'delete', () => rm(path));
+    assertFolderIsOurs(path);
+    await withFileFailures(path, 'delete', () => rm(path));
     await this.list();
   }
 
@@ -129,8 +129,8 @@ export class Recordings implements Disposable {
     // Names sort by time, and Windows allows no colon in them.
     const id = `${new Date().toISOString().replaceAll(':', '-')}-${randomBytes(2).toString('hex')}${EXTENSION}`;
     const path = join(this.#folder, id);
-    refuseForeign(path);
-    await onDisk(this.#folder, 'create', () =>
+    assertFolderIsOurs(path);
+    await withFileFailures(this.#folder, 'create', () =>
       mkdir(this.#folder, { recursive: true, mode: PRIVATE_FOLDER }),
     );
     await writeRecording(path, content);

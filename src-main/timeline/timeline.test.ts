@@ -1,6 +1,6 @@
 import { CLUSTER } from '@shared/contract/moments';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { setBack } from '../base/pace/set-back';
+import { clockRollback } from '../base/scheduling/clock-rollback';
 import { killed, momentsOf, type Scene, stands, wins } from '../raft/moments.fixture';
 import { Timeline } from './timeline';
 
@@ -159,7 +159,7 @@ it('a clock that is set back during an election changes neither its story nor wh
   onTestFinished(() => void vi.restoreAllMocks());
   clock.mockReturnValue(61_500);
   const timeline = timelineOf([...wins(60_000, 'a', 'b', 2), [61_000, 'a', killed]]);
-  const atStart = setBack.lag();
+  const atStart = clockRollback.lag();
   timeline.addClients({ samples: [], outages: [{ from: 61e6, to: 61.5e6 }] }, atStart);
   clock.mockReturnValue(1500);
   for (const moment of momentsOf(wins(2200, 'b', 'c', 3))) timeline.add(moment);
@@ -173,7 +173,7 @@ it('shows a workload at the present time after the computer has slept', () => {
   vi.spyOn(performance, 'now').mockReturnValue(0);
   onTestFinished(() => void vi.restoreAllMocks());
   const timeline = timelineOf([]);
-  const atStart = setBack.lag();
+  const atStart = clockRollback.lag();
   timeline.addClients({ samples: [], outages: [{ from: 58e6, to: 59e6 }] }, atStart);
   clock.mockReturnValue(160_000);
   timeline.addClients({ samples: [], outages: [{ from: 61e6, to: 62e6 }] }, atStart);

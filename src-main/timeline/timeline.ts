@@ -1,9 +1,9 @@
 import { CLUSTER, type ClientNews, type Moment } from '@shared/contract/moments';
 import type { Story, StoryPart } from '@shared/contract/stories';
-import { type Frame, MOST_LANES, type MomentRow, type Picture } from '@shared/contract/timeline';
+import { type Frame, MAX_LANES, type MomentRow, type Picture } from '@shared/contract/timeline';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
-import { setBack } from '../base/pace/set-back';
+import { clockRollback } from '../base/scheduling/clock-rollback';
 import { withName } from '../raft/log-reader';
 import { Clients, earlier } from './clients';
 import { countUpTo, insert } from './in-order';
@@ -13,11 +13,14 @@ import { Narration } from './narration';
 /** Moments that a live timeline keeps. An election of three nodes has about 25. */
 const CAPACITY = 50_000;
 /** With more moments in view, votes and silences are too many to tell apart. */
-const MOST_DETAILED = 500;
+const MAX_DETAILED = 500;
 /** Flags of all lanes together: the window draws each anew whenever the cursor moves. */
-const MOST_FLAGS = 1500;
+const MAX_FLAGS = 1500;
 
-/** What happened to one cluster, in order, whoever tells it: its logs, the app, or a recording. Times are microseconds since 1970. */
+/**
+ * What happened to one cluster, in order, from any source: its logs, the app, or a recording. Times are microseconds
+ * since 1970.
+ */
 export class Timeline {
   readonly clients = new Clients();
   /** Grows with each change. */
@@ -30,7 +33,7 @@ export class Timeline {
   readonly #names = new Map<string, string>();
   #moments: Moment[] = [];
   /** How far the moments were moved back with the clock. */
-  #setBack = setBack.look();
+  #setBack = clockRollback.look();
   readonly #narration = new Narration(
     () => this.#moments,
     () => this.#changed(),
@@ -49,7 +52,7 @@ export class Timeline {
     return this.#moments;
   }
 
-  /** Moments may come in any order. Those of nodes beyond `MOST_LANES` are left out. */
+  /** Moments may come in any order. Those of nodes beyond `MAX_LANES` are left out. */
   add(told: Moment): void {
     this.#followClock();
     const moment = withName(told, this.#names);
@@ -62,10 +65,10 @@ export class Timeline {
     this.#changed();
   }
 
-  /** A workload measures time from its start; `lagThen` is `setBack.lag()` at that moment. */
+  /** A workload measures time from its start; `lagThen` is `clockRollback.lag()` at that moment. */
   addClients(news: ClientNews, lagThen?: number): void {
     this.#followClock();
-    this.clients.add(lagThen === undefined ? news : earlier(news, setBack.lag() - lagThen));
+    this.clients.add(lagThen === undefined ? news : earlier(news, clockRollback.lag() - lagThen));
     this.#changed();
   }
 
@@ -91,20 +94,20 @@ export class Timeline {
   picture(frame: Frame): Picture {
     this.#followClock();
     const [first, last] = [countUpTo(this.#moments, frame.from), countUpTo(this.#moments, frame.to)];
-    const isDetailed = last - first <= MOST_DETAILED;
+    const isDetailed = last - first <= MAX_DETAILED;
     const votes = isDetailed ? this.#moments.slice(first, last).filter(isVote) : [];
     const stories = isDetailed
       ? this.#narration.soFar.filter(({ from, to }) => from < frame.to && (to ?? Infinity) > frame.from)
       : [];
-    const most = Math.floor(MOST_FLAGS / this.#lanes.size);
-    const marks = [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame, most)), ...votes];
+    const max = Math.floor(MAX_FLAGS / this.#lanes.size);
+    const marks = [...[...this.#lanes.values()].flatMap((lane) => lane.marks(frame, max)), ...votes];
     return {
       lanes: [...this.#lanes]
         .filter(([node]) => node !== CLUSTER)
         .sort(([one], [other]) => one.length - other.length || one.localeCompare(other))
         .map(([node, lane]) => ({ node, spans: lane.spans(frame, this.end) })),
       marks: marks.map((mark) => ({ ...mark, line: null })),
-      silences: stories.slice(0, MOST_DETAILED).flatMap(({ parts }) => parts.flatMap(silenceOf)),
+      silences: stories.slice(0, MAX_DETAILED).flatMap(({ parts }) => parts.flatMap(silenceOf)),
       clients: this.clients.bars(frame),
     };
   }
@@ -142,7 +145,7 @@ export class Timeline {
 
   /** When the clock was set back, a live timeline moves its past back too, so that what happens next comes after it. */
   #followClock(): void {
-    const step = this.#end === null ? setBack.look() - this.#setBack : 0;
+    const step = this.#end === null ? clockRollback.look() - this.#setBack : 0;
     if (step === 0) return;
     this.#setBack += step;
     this.clients.moveBack(step);
@@ -151,7 +154,7 @@ export class Timeline {
   }
 
   #laneOf(node: string): Lane | undefined {
-    if (!this.#lanes.has(node) && this.#lanes.size <= MOST_LANES) this.#lanes.set(node, new Lane());
+    if (!this.#lanes.has(node) && this.#lanes.size <= MAX_LANES) this.#lanes.set(node, new Lane());
     return this.#lanes.get(node);
   }
 
@@ -172,7 +175,7 @@ export class Timeline {
 
   #changed(): void {
     this.version++;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }
 

@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type Disposable, DisposableStore, toDisposable } from '../base/lifecycle';
 import { PerConnection } from '../base/per-connection';
-import { type Lent, Shared } from '../base/shared';
+import { type Held, RefCounted } from '../base/ref-counted';
 import type { Connections } from '../connections/connections';
 import type { LocalClusters } from '../local/local-clusters';
 import type { LineSource } from '../logs/view';
@@ -17,10 +17,10 @@ export interface Run {
 
 interface Kept extends Disposable {
   readonly timeline: Timeline;
-  readonly feed: LocalFeed | Shared<Disposable>;
+  readonly feed: LocalFeed | RefCounted<Disposable>;
 }
 
-/** A remote cluster is still asked for so long after its timeline was closed. Milliseconds. */
+/** A remote cluster is still asked for this long after its timeline was closed. Milliseconds. */
 const LINGER_MS = 5 * 60_000;
 
 /** The timeline of each connection: of local clusters for as long as the app runs, of remote ones while somebody looks. */
@@ -36,7 +36,7 @@ export class Timelines implements Disposable {
       const feed =
         connection.kind === 'local'
           ? new LocalFeed(timeline, state, (node) => clusters.log(connection.cluster, node))
-          : new Shared(() => followStatus(state, timeline, seen), LINGER_MS);
+          : new RefCounted(() => followStatus(state, timeline, seen), LINGER_MS);
       return { timeline, feed, dispose: () => feed.dispose() };
     };
     this.#kept = this.#store.add(new PerConnection(make, Infinity));
@@ -56,9 +56,9 @@ export class Timelines implements Disposable {
   }
 
   /** For those who read it: it is up to date until the share is disposed of. Throws NOT_FOUND. */
-  async hold(connection: ConnectionRef): Promise<Lent<Run>> {
+  async hold(connection: ConnectionRef): Promise<Held<Run>> {
     const { timeline, feed } = this.#kept.get(connection);
-    if (feed instanceof Shared) return { ...feed.hold(), value: { timeline, logs: [] } };
+    if (feed instanceof RefCounted) return { ...feed.hold(), value: { timeline, logs: [] } };
     return { ...toDisposable(() => undefined), value: { timeline, logs: await feed.logs() } };
   }
 

@@ -1,7 +1,7 @@
 import type { LogLine, MomentRow } from '@shared/contract/timeline';
 import type { Disposable } from '../base/lifecycle';
 import type { ListSource } from '../base/list';
-import type { Lent } from '../base/shared';
+import type { Held } from '../base/ref-counted';
 import { LogView } from '../logs/view';
 import { countUpTo } from './in-order';
 import { lineOf } from './files/recording-file';
@@ -16,8 +16,8 @@ export interface TimedList<Row> extends ListSource<Row> {
 
 export type MomentList = TimedList<MomentRow> & { readonly timeline: Timeline };
 
-/** A window on the moments of a run; owns the share. */
-export function momentsOf(run: Lent<Run>): MomentList {
+/** A list of a run's moments. Takes ownership of the reference. */
+export function momentsOf(run: Held<Run>): MomentList {
   const { timeline } = run.value;
   return {
     timeline,
@@ -37,8 +37,8 @@ export function momentsOf(run: Lent<Run>): MomentList {
   };
 }
 
-/** A window on all lines of a run's logs; owns the share. */
-export function linesOf(run: Lent<Run>): TimedList<LogLine> {
+/** A list of all lines in a run's logs. Takes ownership of the reference. */
+export function linesOf(run: Held<Run>): TimedList<LogLine> {
   const view = new LogView(run.value.logs, () => true);
   return {
     get length() {

@@ -3,9 +3,9 @@ import { open } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
-import { onDisk } from '../base/files/file-failure';
-import { shown } from '../base/large-parts';
-import { whenIdle } from '../base/pace/when-idle';
+import { withFileFailures } from '../base/files/file-failure';
+import { truncated } from '../base/bytes/truncate';
+import { whenIdle } from '../base/scheduling/when-idle';
 import type { Environment } from '../base/programs/user-environment';
 import { DownloadError, get } from './http';
 import { withoutLogin } from './release';
@@ -67,14 +67,14 @@ export function downloadFile(
     const total = announcedLength(response);
     const hash = createHash('sha256');
     let received = 0;
-    const target = await onDisk(file, 'write', () => open(file, 'wx'));
+    const target = await withFileFailures(file, 'write', () => open(file, 'wx'));
     try {
       progress(0, total);
       for await (const chunk of body(response)) {
         received += chunk.length;
         if (received > MAX_FILE_BYTES) throw new DownloadError({ kind: 'too-long' });
         hash.update(chunk);
-        await onDisk(file, 'write', () => target.writeFile(chunk));
+        await withFileFailures(file, 'write', () => target.writeFile(chunk));
         arrived(chunk.length);
         progress(received, total);
       }
@@ -119,7 +119,7 @@ async function transfer<T>(
     if (status !== 200)
       throw new DownloadError({
         kind: 'status',
-        status: shown(`${status} ${response.statusMessage ?? ''}`.trim()),
+        status: truncated(`${status} ${response.statusMessage ?? ''}`.trim()),
       });
     const result = await use(response, arrived);
     // A body without a length ends with its connection, so it looks whole after we have closed that.
@@ -169,5 +169,5 @@ export function downloadReasonOf(error: unknown): DownloadReason {
   if (error instanceof DownloadError) return error.reason;
   const code = systemErrorCode(error) ?? '';
   // Node's error after failing at several addresses has a code but no text.
-  return REASONS[code] ?? { kind: 'said', detail: shown(errorText(error)) || code };
+  return REASONS[code] ?? { kind: 'said', detail: truncated(errorText(error)) || code };
 }

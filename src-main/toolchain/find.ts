@@ -2,7 +2,7 @@ import type { EtcdInstall } from '@shared/contract/toolchain';
 import { constants } from 'node:fs';
 import { access, readdir, realpath, stat } from 'node:fs/promises';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
-import { isOfAnotherUser, mayBePlanted } from '../base/files/owner';
+import { isOfAnotherUser, isUntrustedPath } from '../base/files/owner';
 import { withHome } from '../base/files/typed-path';
 import type { Prober } from './probe';
 import { unusable } from './probe';
@@ -10,7 +10,7 @@ import type { Version } from './version';
 import { compareVersions, readVersion } from './version';
 
 /** The places to search, in this order. */
-export interface Places {
+export interface SearchPaths {
   /** A folder or a file named by the user; null for none. */
   readonly etcdPath: string | null;
   /** The app's own folder: `<folder>/<version>/etcd`. */
@@ -36,7 +36,7 @@ interface Candidate {
 }
 
 /** Searches every place and checks each binary. Lists each binary once, at the first place that has it. */
-export async function findEtcds(places: Places, prober: Prober): Promise<FoundEtcd[]> {
+export async function findEtcds(places: SearchPaths, prober: Prober): Promise<FoundEtcd[]> {
   const candidates = [
     ...(await namedByUser(places)),
     ...(await inAppFolder(places)),
@@ -46,7 +46,7 @@ export async function findEtcds(places: Places, prober: Prober): Promise<FoundEt
 }
 
 /** Checks one binary again. `path` is one that `findEtcds` returns or returned. */
-export async function inspect(path: string, places: Places, prober: Prober): Promise<FoundEtcd> {
+export async function inspect(path: string, places: SearchPaths, prober: Prober): Promise<FoundEtcd> {
   return look({ path, source: 'path', home: null, folders: [dirname(path)] }, places, prober);
 }
 
@@ -64,16 +64,16 @@ export async function homesIn(folder: string): Promise<string[]> {
   return homes;
 }
 
-/** The first executable with that name on PATH; null when there is none. Skips one that another user may have planted. */
+/** The first executable with that name on PATH; null when there is none. Skips one that another user could replace. */
 export async function programOnPath(name: string, searchPath: string): Promise<string | null> {
   for (const folder of foldersOf(searchPath)) {
     const path = join(folder, name);
-    if ((await isExecutable(path)) && !(await mayBePlanted(path))) return path;
+    if ((await isExecutable(path)) && !(await isUntrustedPath(path))) return path;
   }
   return null;
 }
 
-async function look(candidate: Candidate, places: Places, prober: Prober): Promise<FoundEtcd> {
+async function look(candidate: Candidate, places: SearchPaths, prober: Prober): Promise<FoundEtcd> {
   const { path, source, home, folders } = candidate;
   const searched = [...folders, places.searchPath].join(delimiter);
   const beside = (name: string) => programOnPath(`${name}${places.suffix}`, searched);
@@ -88,7 +88,7 @@ async function look(candidate: Candidate, places: Places, prober: Prober): Promi
 }
 
 /** The user's path is listed even when nothing is there, to show its problem. */
-async function namedByUser({ etcdPath: typed, suffix }: Places): Promise<Candidate[]> {
+async function namedByUser({ etcdPath: typed, suffix }: SearchPaths): Promise<Candidate[]> {
   if (typed === null || typed === '') return [];
   const etcdPath = withHome(typed);
   const isFolder = (await stat(etcdPath).catch(() => null))?.isDirectory() ?? false;
@@ -99,7 +99,7 @@ async function namedByUser({ etcdPath: typed, suffix }: Places): Promise<Candida
   return [{ path: first, source: 'settings', home: null, folders: [] }];
 }
 
-async function inAppFolder({ folder, suffix }: Places): Promise<Candidate[]> {
+async function inAppFolder({ folder, suffix }: SearchPaths): Promise<Candidate[]> {
   const found: Candidate[] = [];
   for (const home of await homesIn(folder)) {
     const path = join(home, `etcd${suffix}`);
@@ -108,7 +108,7 @@ async function inAppFolder({ folder, suffix }: Places): Promise<Candidate[]> {
   return found;
 }
 
-async function onSearchPath({ searchPath, suffix }: Places): Promise<Candidate[]> {
+async function onSearchPath({ searchPath, suffix }: SearchPaths): Promise<Candidate[]> {
   const found: Candidate[] = [];
   for (const folder of foldersOf(searchPath)) {
     const path = join(folder, `etcd${suffix}`);
@@ -127,11 +127,11 @@ async function candidate(
 }
 
 /**
- * Follows links, so that each binary is listed once. Keeps a link to a program with another name: snap, mise and
- * the like are one program that acts by the name it is called with. Keeps a planted link too, so that it is refused.
+ * Follows links, so that each binary is listed once. Keeps a link to a program with another name: snap, mise and the
+ * like are one program that acts by the name it is called with. Keeps an untrusted link too, so that it is refused.
  */
 async function resolveLinks(path: string): Promise<string> {
-  if (await mayBePlanted(path)) return path;
+  if (await isUntrustedPath(path)) return path;
   const target = await realpath(path).catch(() => path);
   return basename(target) === basename(path) ? target : path;
 }

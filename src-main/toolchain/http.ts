@@ -6,10 +6,10 @@ import { connect, type Socket } from 'node:net';
 import { unescape } from 'node:querystring';
 import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
-import { lookup } from '../etcd/links/dials/lookups';
+import { lookup } from '../etcd/client/dials/lookups';
 import { ALGORITHMS } from '../etcd/tls/algorithms';
 import { checkServerName, serverNameOf } from '../etcd/tls/server-name';
-import { shown } from '../base/large-parts';
+import { truncated } from '../base/bytes/truncate';
 import type { Environment } from '../base/programs/user-environment';
 import { proxyFor } from './proxy';
 import { isSafeBase } from './release';
@@ -48,10 +48,10 @@ export async function get(url: URL, environment: Environment, signal: AbortSigna
     response.destroy();
     const next = new URL(location, at);
     if (next.protocol !== 'https:' && (at.protocol === 'https:' || !isSafeBase(next)))
-      throw new DownloadError({ kind: 'insecure-redirect', url: shown(next.href) });
+      throw new DownloadError({ kind: 'insecure-redirect', url: truncated(next.href) });
     at = next;
   }
-  throw new DownloadError({ kind: 'redirects', most: MAX_REDIRECTS });
+  throw new DownloadError({ kind: 'redirects', max: MAX_REDIRECTS });
 }
 
 async function getOnce(url: URL, environment: Environment, signal: AbortSignal): Promise<IncomingMessage> {

@@ -2,10 +2,10 @@ import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ArchiveReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
-import { refuseForeign } from '../base/files/own-folder';
-import { PRIVATE_FOLDER } from '../base/private';
+import { assertFolderIsOurs } from '../base/files/own-folder';
+import { PRIVATE_FOLDER } from '../base/files/modes';
 import type { JobReport } from '../jobs/running-job';
-import { onDisk } from '../base/files/file-failure';
+import { withFileFailures } from '../base/files/file-failure';
 import type { Network } from './download';
 import { downloadFile, downloadText, isThere } from './download';
 import type { Prober } from './probe';
@@ -55,7 +55,7 @@ export async function installRelease(
     if (downloaded.sha256 !== expected) throw mismatch(release, expected, downloaded.sha256);
     step('unpacking', {});
     const programs = join(staging, 'programs');
-    await onDisk(folder, 'write', () => mkdir(programs));
+    await withFileFailures(folder, 'write', () => mkdir(programs));
     await unpack(archive, release, target, programs, signal);
     throwIfCancelled(signal);
     step('installing', {});
@@ -66,9 +66,11 @@ export async function installRelease(
   return path;
 }
 
-/** Renames a version out of sight, then deletes it. Throws NOT_PERMITTED. */
+/** Renames a version out of view, then deletes it. Throws NOT_PERMITTED. */
 export async function removeVersion(folder: string, home: string): Promise<void> {
-  await inStaging(folder, (staging) => onDisk(home, 'delete', () => rename(home, join(staging, 'removed'))));
+  await inStaging(folder, (staging) =>
+    withFileFailures(home, 'delete', () => rename(home, join(staging, 'removed'))),
+  );
 }
 
 /** Deletes leftovers of a crash. Must not run during an installation. Throws NOT_PERMITTED. */
@@ -80,8 +82,8 @@ export async function clearStaging(folder: string): Promise<void> {
 
 /** Runs `work` with a temporary folder on the file system of `folder`, and always deletes that folder. */
 async function inStaging(folder: string, work: (staging: string) => Promise<void>): Promise<void> {
-  const staging = await onDisk(folder, 'write', async () => {
-    refuseForeign(folder);
+  const staging = await withFileFailures(folder, 'write', async () => {
+    assertFolderIsOurs(folder);
     await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
     return mkdtemp(join(folder, STAGING));
   });
@@ -98,7 +100,7 @@ async function inStaging(folder: string, work: (staging: string) => Promise<void
 }
 
 function discard(path: string): Promise<void> {
-  return onDisk(path, 'delete', () => rm(path, { recursive: true, force: true, maxRetries: 3 }));
+  return withFileFailures(path, 'delete', () => rm(path, { recursive: true, force: true, maxRetries: 3 }));
 }
 
 /** The checksum that the archive must have; the known one and the release's own must agree. */
@@ -135,7 +137,7 @@ async function checkVersion({ release, target, prober }: InstallOptions, program
 
 /** What is in its place does not work, otherwise nothing would have been downloaded. */
 async function putInPlace(programs: string, home: string, staging: string): Promise<void> {
-  await onDisk(home, 'write', async () => {
+  await withFileFailures(home, 'write', async () => {
     await rename(home, join(staging, 'replaced')).catch(() => undefined);
     await rename(programs, home);
   });

@@ -3,10 +3,10 @@ import type { BinaryReason } from '@shared/contract/base/reasons';
 import type { Stats } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { errorText, Failure } from '../base/failure';
-import { refuseForeign } from '../base/files/own-folder';
-import { mayBePlanted } from '../base/files/owner';
+import { assertFolderIsOurs } from '../base/files/own-folder';
+import { isUntrustedPath } from '../base/files/owner';
 import { openRegular } from '../base/files/regular-file';
-import { onDisk } from '../base/files/file-failure';
+import { withFileFailures } from '../base/files/file-failure';
 import { RunError, type RunProgram } from '../base/programs/run';
 import type { Environment } from '../base/programs/user-environment';
 import type { Target } from './target';
@@ -56,8 +56,8 @@ export class Prober {
   /** Throws ETCD_UNUSABLE, WRONG_ARCHITECTURE, NOT_PERMITTED; DATA_FOLDER_GONE in a data folder that was replaced. */
   async version(path: string): Promise<Version> {
     const stamp = stampOf(await statFile(path));
-    refuseForeign(path);
-    if (await mayBePlanted(path)) throw unusable(path, { kind: 'planted' });
+    assertFolderIsOurs(path);
+    if (await isUntrustedPath(path)) throw unusable(path, { kind: 'planted' });
     const known = this.#known.get(path);
     if (known?.stamp === stamp) return known.version;
     await this.#checkHeader(path);
@@ -94,7 +94,7 @@ export class Prober {
 
 /** What a file is built for, according to its header. Throws ETCD_UNUSABLE, NOT_PERMITTED. */
 export async function headerOf(path: string): Promise<Target | 'script' | null> {
-  const file = await onDisk(path, 'read', () => openRegular(path, 'read'));
+  const file = await withFileFailures(path, 'read', () => openRegular(path, 'read'));
   try {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0);
     return readHeader(buffer.subarray(0, bytesRead));

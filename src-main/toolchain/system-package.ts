@@ -4,7 +4,7 @@ import type { PackageReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 import type { Environment } from '../base/programs/user-environment';
 import { programOnPath } from './find';
-import { stdioApart } from '../base/programs/inherited';
+import { isolatedStdio } from '../base/programs/isolated-stdio';
 
 /** Debian's package of etcd and how to install it. */
 export interface SystemPackage {
@@ -80,7 +80,7 @@ function runApt(
   return new Promise((resolve) => {
     const child: ChildProcess = spawn(aptGet, [...args], {
       env: { ...environment, DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' },
-      stdio: stdioApart('ignore', 'pipe', 'pipe'),
+      stdio: isolatedStdio('ignore', 'pipe', 'pipe'),
     });
     let output = '';
     const collect = (text: string) => {

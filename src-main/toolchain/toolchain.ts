@@ -9,7 +9,7 @@ import type { Log } from '../base/log';
 import type { Jobs } from '../jobs/jobs';
 import type { JobStart } from '../jobs/running-job';
 import { downloadReasonOf, STALL_MS } from './download';
-import type { FoundEtcd, Places } from './find';
+import type { FoundEtcd, SearchPaths } from './find';
 import { afterMove, findEtcds, inspect, isFile } from './find';
 import { clearStaging, installRelease, removeVersion } from './install';
 import { Prober } from './probe';
@@ -292,7 +292,7 @@ export class Toolchain implements Disposable {
     }
   }
 
-  #places(): Places {
+  #places(): SearchPaths {
     const { etcdPath, folder, path, platform = process.platform } = this.#options;
     const suffix = platform === 'win32' ? '.exe' : '';
     return { etcdPath: etcdPath.value, folder, searchPath: path, suffix };

@@ -10,7 +10,7 @@ import { openPromise } from 'yauzl';
 import type { ArchiveReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { fileFailure } from '../base/files/file-failure';
-import { shown } from '../base/large-parts';
+import { truncated } from '../base/bytes/truncate';
 import { headerOf, wrongArchitecture } from './probe';
 import type { Release } from './release';
 import type { Target } from './target';
@@ -84,7 +84,7 @@ class ArchiveError extends Error {
 }
 
 function reasonOf(error: unknown): ArchiveReason {
-  return error instanceof ArchiveError ? error.reason : { kind: 'said', detail: shown(errorText(error)) };
+  return error instanceof ArchiveError ? error.reason : { kind: 'said', detail: truncated(errorText(error)) };
 }
 
 function unusable(release: Release, reason: ArchiveReason, cause?: unknown): Failure {
@@ -108,9 +108,9 @@ interface ArchiveEntry {
 function judge(entry: ArchiveEntry, wanted: readonly string[], taken: readonly string[]): boolean {
   const parts = entry.path.split(/[/\\]/);
   // Node throws on a null byte in a path, and the tar library would then never end.
-  if (entry.path.includes('\0')) throw new ArchiveError({ kind: 'no-file', name: shown(entry.path) });
+  if (entry.path.includes('\0')) throw new ArchiveError({ kind: 'no-file', name: truncated(entry.path) });
   if (parts.includes('..') || parts[0] === '' || /^[a-z]:/i.test(entry.path))
-    throw new ArchiveError({ kind: 'leads-out', name: shown(entry.path) });
+    throw new ArchiveError({ kind: 'leads-out', name: truncated(entry.path) });
   const name = basename(entry.path);
   if (!wanted.includes(name) || entry.kind === 'folder') return false;
   if (entry.kind !== 'file') throw new ArchiveError({ kind: 'no-file', name });
@@ -189,7 +189,7 @@ async function untar(
       bytes += part.length;
       if (bytes > MAX_BYTES || bytes > MAX_RATIO * file.bytesRead || headers > MAX_HEADERS)
         throw new ArchiveError(
-          latest === '' ? { kind: 'no-etcd' } : { kind: 'too-large', name: shown(basename(latest)) },
+          latest === '' ? { kind: 'no-etcd' } : { kind: 'too-large', name: truncated(basename(latest)) },
         );
       if (entries > MAX_ENTRIES || overhead > MAX_OVERHEAD) throw new ArchiveError({ kind: 'too-many' });
       const hasRoom = write(part);
@@ -230,7 +230,7 @@ async function unzip(
     for await (const entry of zip.eachEntry()) {
       headers += entry.fileNameLength + entry.extraFieldLength + entry.fileCommentLength;
       if (headers > MAX_HEADERS)
-        throw new ArchiveError({ kind: 'too-large', name: shown(basename(entry.fileName)) });
+        throw new ArchiveError({ kind: 'too-large', name: truncated(basename(entry.fileName)) });
       if (!judge(zipEntry(entry), wanted, taken)) continue;
       const name = basename(entry.fileName);
       if (entry.uncompressedSize > MAX_RATIO * entry.compressedSize)

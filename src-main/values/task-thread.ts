@@ -1,7 +1,7 @@
 import { LazyThread } from '../base/programs/lazy-thread';
 import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 
-/** Viewing a value gets less time than saving one, since anybody may have stored it. Milliseconds. */
+/** Viewing a value gets less time than saving one, so that a costly value does not stall browsing. Milliseconds. */
 const LIMITS: Partial<Record<TaskName, number>> = {
   decode: 10_000,
   contents: 5000,
@@ -9,7 +9,10 @@ const LIMITS: Partial<Record<TaskName, number>> = {
   fields: 5000,
 };
 
-/** Runs the tasks of the values, by their names, in a `LazyThread`. It has its own process, which a hostile value can end. */
+/**
+ * Runs the tasks of the values, by their names, in a `LazyThread`. That has its own process, so a value that crashes a
+ * decoder does not affect the engine.
+ */
 export class TaskThread {
   readonly #thread: LazyThread;
 

@@ -12,9 +12,9 @@ export async function threadsWith(script: string): Promise<string> {
     configFile: false,
     logLevel: 'error',
     build: {
-      ssr: resolve('src-main/base/programs/thread-process.ts'),
+      ssr: resolve('src-main/base/programs/isolated-worker-process.ts'),
       outDir: folder,
-      rolldownOptions: { output: { format: 'cjs', entryFileNames: 'apart.js' } },
+      rolldownOptions: { output: { format: 'cjs', entryFileNames: 'isolated-worker.js' } },
     },
   });
   await writeFile(join(folder, 'values.js'), script);

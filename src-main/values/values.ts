@@ -14,9 +14,9 @@ import {
   type ValuePreview,
 } from '@shared/contract/values';
 import { isPlainText } from '@shared/values/plain';
-import { asBuffer } from '../base/memory/buffer';
+import { asBuffer } from '../base/bytes/buffer';
 import { Failure, isFailure } from '../base/failure';
-import { Breather } from '../base/pace/slices';
+import { EventLoopYielder } from '../base/scheduling/slices';
 import type { Extent, Subject, TaskInput } from './decoding/tasks';
 import type { BoundMessage } from './format/format';
 import { fieldsAt, hexLine, objectInJson, previewOf } from './format/preview';
@@ -40,7 +40,7 @@ interface Reading<T> {
   /** The bytes that an answer of the thread holds, if they can be many. */
   readonly sizeOf?: (answer: T) => number;
   /** A larger value counts as too complex: handing it to the thread would block the engine. */
-  readonly mostBytes?: number;
+  readonly maxBytes?: number;
 }
 
 export interface ValuesOptions {
@@ -54,12 +54,12 @@ const SMALL = 16 * 1024;
 /** What one task gets at most, unless a single value is larger. */
 const BATCH = { values: 16, bytes: 2 ** 20 };
 /** The texts that are kept for their tickets. */
-const MOST_SENT = 16;
+const MAX_SENT = 16;
 
 /**
- * Says what values are. No decoder runs in the main thread, because a few hundred bytes can inflate to megabytes. Lists
- * have a thread of their own, so that a search does not hold up the open key. A call about one value can fail with
- * VALUE_TOO_COMPLEX; in a list, such a value stays undecoded.
+ * Detects and decodes the formats of values. No decoder runs in the main thread, because a few hundred bytes can
+ * inflate to megabytes. Lists have a thread of their own, so that a search does not hold up the open key. A call about
+ * one value can fail with VALUE_TOO_COMPLEX; in a list, such a value stays undecoded.
  */
 export class Values {
   readonly #editor: TaskThread;
@@ -118,7 +118,7 @@ export class Values {
     if (value.length > SMALL_TEXT) return {};
     const ticket = randomUUID();
     this.#sent.set(ticket, asked);
-    for (const old of [...this.#sent.keys()].slice(0, -MOST_SENT)) this.#sent.delete(old);
+    for (const old of [...this.#sent.keys()].slice(0, -MAX_SENT)) this.#sent.delete(old);
     return { ticket };
   }
 
@@ -152,7 +152,7 @@ export class Values {
       plain: (value) => previewOf(value, [], objectInJson(value)),
       inThread: (batch) => this.#lists.run('previews', batch, signal),
       tooComplex: ({ value }) => ({ steps: [], fact: null, line: hexLine(asBuffer(value)) }),
-      mostBytes: MAX_DECODED,
+      maxBytes: MAX_DECODED,
     });
   }
 
@@ -167,22 +167,22 @@ export class Values {
       plain: fieldsAt(paths),
       inThread: (subjects) => this.#lists.run('fields', { subjects, paths }, signal),
       tooComplex: () => paths.map(() => null),
-      mostBytes: MAX_DECODED,
+      maxBytes: MAX_DECODED,
     });
   }
 
   async #each<T>(connection: ConnectionRef, pairs: readonly Pair[], reading: Reading<T>): Promise<T[]> {
     const results = new Array<T>(pairs.length);
-    const breather = new Breather();
+    const yielder = new EventLoopYielder();
     const others: (Subject & { readonly at: number })[] = [];
     for (const [at, pair] of pairs.entries()) {
       const [value, message] = [asBuffer(pair.value), this.#messageOf(connection, pair.key)];
       const isPlain = !message && value.length <= SMALL && isUtf8(value) && isPlainText(value.toString());
       if (isPlain) results[at] = reading.plain(value);
-      else if (value.length > (reading.mostBytes ?? Infinity))
+      else if (value.length > (reading.maxBytes ?? Infinity))
         results[at] = reading.tooComplex({ message, value });
       else others.push({ at, message, value });
-      if (breather.isDue) await breather.breathe();
+      if (yielder.isDue) await yielder.yieldNow();
     }
     const answers = await inBatches(others, reading);
     for (const [index, { at }] of others.entries())

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { blindSpot, type WatchRow } from '@shared/contract/watch';
 import { Failure } from '../base/failure';
-import type { HostCapabilities } from '../base/host';
+import type { HostCapabilities } from '../base/host/capabilities';
 import type { Log } from '../base/log';
-import type { Recorder } from '../base/recorder';
+import type { Recorder } from '../base/etcdctl/recorder';
 import type { Connections } from '../connections/connections';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
@@ -48,7 +48,7 @@ export function watchRouter(os: Implementer['watch'], watches: Watches, host: Ne
     dismissFile: os.dismissFile.handler(({ input }) => watches.get(input.watch).files.dismiss(input.purpose)),
     alerts: os.alerts.handler(({ signal }) => serveLive(watches.alerts(), signal)),
     setAlert: os.setAlert.handler(({ input: { watch, alert, rule } }) => {
-      // Whoever may set a command has a shell.
+      // Setting a command amounts to shell access.
       if (rule.command !== '' && !host.terminal) throw new Failure('TERMINAL_OFF', {});
       const { info, alerts } = watches.get(watch);
       const spot = blindSpot(rule, info.options);

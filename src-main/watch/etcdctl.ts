@@ -1,5 +1,5 @@
 import { defaultOptions, type WatchRange } from '@shared/contract/watch';
-import type { EtcdctlCommand } from '../base/recorder';
+import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 
 const DASH = 0x2d;
 
@@ -19,5 +19,5 @@ export function watchCommand(
   if (from !== null) flags.push(`--rev=${from}`);
   const args = range.kind === 'range' ? [key, range.rangeEnd] : [key];
   const command = { words: ['watch'], flags, args };
-  return args.some(([first]) => first === DASH) ? { ...command, hindrance: 'leadingDash' } : command;
+  return args.some(([first]) => first === DASH) ? { ...command, caveat: 'leadingDash' } : command;
 }

@@ -3,7 +3,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { WatchOptions } from '@shared/contract/watch';
 import type { Disposable } from '../base/lifecycle';
 import type { Event } from '../etcd/gen/mvcc_pb';
-import type { WentBack } from '../etcd/links/lineage';
+import type { WentBack } from '../etcd/client/lineage';
 import type { RevisionTime } from '../etcd/revision-times';
 
 /** Receives the events of a range, in order. */

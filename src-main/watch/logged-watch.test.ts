@@ -40,7 +40,7 @@ function playedFeed() {
 
 function watchOf(
   feed: ReturnType<typeof playedFeed>,
-  clock: { ms: number; setBackMs?: number } = { ms: 1000 },
+  clock: { ms: number; rollbackMs?: number } = { ms: 1000 },
   changed: () => void = () => undefined,
   alerted: () => void = () => undefined,
 ) {
@@ -50,7 +50,7 @@ function watchOf(
     from: 5n,
     open: (range, revision, listener) => feed.open(range, revision, listener),
     bounds: { events: 10, bytes: 1e9 },
-    now: () => clock.ms - (clock.setBackMs ?? 0),
+    now: () => clock.ms - (clock.rollbackMs ?? 0),
     steady: () => clock.ms,
     changed,
     alerted,
@@ -113,11 +113,11 @@ describe('a logged watch', () => {
 
   it('says how long it was lost although the clock was set back meanwhile', () => {
     const feed = playedFeed();
-    const clock = { ms: 1000, setBackMs: 0 };
+    const clock = { ms: 1000, rollbackMs: 0 };
     const watch = watchOf(feed, clock);
     feed.listener.following(endpoint, 5n);
     feed.listener.lost(null);
-    Object.assign(clock, { ms: 2500, setBackMs: 3_600_000 });
+    Object.assign(clock, { ms: 2500, rollbackMs: 3_600_000 });
     feed.listener.following(endpoint, 5n);
     feed.listener.events(puts(5, 5));
     expect(watch.log.entry(1)?.marker).toMatchObject({ kind: 'resumed', afterMs: 1500 });

@@ -9,7 +9,7 @@ import { Rate } from './log/rate';
 import { keyRangeOf } from './range';
 import { Alerts } from './readers/alerts';
 import { LogFiles } from './readers/log-files';
-import { Ticker } from './ticker';
+import { ThrottledNotifier } from './throttled-notifier';
 
 export interface LoggedWatchOptions {
   readonly id: string;
@@ -26,7 +26,7 @@ export interface LoggedWatchOptions {
   readonly now?: () => number;
   /** A time that only goes on, whatever becomes of the time of day, in milliseconds. */
   readonly steady?: () => number;
-  /** Called after changes of `info`; for its figures as `Ticker` does. */
+  /** Called after changes of `info`; for its figures as `ThrottledNotifier` does. */
   readonly changed: () => void;
   /** The same for its alerts, and for its files that failed. */
   readonly alerted?: () => void;
@@ -89,10 +89,10 @@ export class LoggedWatch implements Disposable {
     this.#covered = options.from - 1n;
     this.taken = new Promise((resolve) => (this.#settle = resolve));
     this.rate = new Rate(this.#steady);
-    const figures = this.#store.add(new Ticker(options.changed, () => !this.rate.rests));
-    const alerted = this.#store.add(new Ticker(() => options.alerted?.()));
+    const figures = this.#store.add(new ThrottledNotifier(options.changed, () => !this.rate.rests));
+    const alerted = this.#store.add(new ThrottledNotifier(() => options.alerted?.()));
     const withReaders =
-      ({ changed }: Ticker) =>
+      ({ changed }: ThrottledNotifier) =>
       () => {
         this.#goOn();
         changed();

@@ -2,7 +2,7 @@ import { prefixEnd, toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import type { WatchRange } from '@shared/contract/watch';
 import { Failure } from '../base/failure';
-import { shown } from '../base/large-parts';
+import { truncated } from '../base/bytes/truncate';
 import { endOf } from '../etcd/ranges';
 
 const zero = Uint8Array.of(0);
@@ -16,7 +16,7 @@ export function keyRangeOf(range: WatchRange): KeyRange {
     if (end && Buffer.compare(end, range.key) <= 0)
       throw new Failure('BAD_INPUT', {
         field: 'range.rangeEnd',
-        reason: { kind: 'refused', received: shown(toText(end)) },
+        reason: { kind: 'refused', received: truncated(toText(end)) },
       });
     return { key: range.key, rangeEnd: range.rangeEnd };
   }

@@ -4,7 +4,7 @@ import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { Failure } from '../base/failure';
 import type { Log } from '../base/log';
 import { WatchCreateRequest_FilterType as Filter } from '../etcd/gen/watch_pb';
-import type { EtcdClient } from '../etcd/links/client';
+import type { EtcdClient } from '../etcd/client/client';
 import { range as readRange } from '../etcd/calls/kv';
 import { namingPermitted, withPermitted } from '../etcd/calls/grants';
 import { namingOldest } from '../etcd/watch/oldest-revision';

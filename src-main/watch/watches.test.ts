@@ -3,7 +3,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MAX_WATCHES, type WatchRange } from '@shared/contract/watch';
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../base/failure';
-import type { RecordedAction } from '../base/recorder';
+import type { RecordedAction } from '../base/etcdctl/recorder';
 import type { OpenFeed } from './feed';
 import { Watches } from './watches';
 
@@ -149,8 +149,8 @@ describe('the watches of the engine', () => {
   it('of a key that begins with a dash are noted, though etcdctl cannot watch it', async () => {
     const { watches, noted } = testWatches();
     await watches.start(one, { kind: 'key', key: bytes('-k') }, null);
-    expect(noted[0]?.[0].command).toMatchObject({ args: [bytes('-k')], hindrance: 'leadingDash' });
+    expect(noted[0]?.[0].command).toMatchObject({ args: [bytes('-k')], caveat: 'leadingDash' });
     await watches.start(one, { kind: 'range', key: bytes('+a'), rangeEnd: bytes('-z') }, null);
-    expect(noted[1]?.[0].command).toMatchObject({ hindrance: 'leadingDash' });
+    expect(noted[1]?.[0].command).toMatchObject({ caveat: 'leadingDash' });
   });
 });

@@ -14,7 +14,7 @@ import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { type Live, pause } from '../base/live';
-import { type Recorder, recorded } from '../base/recorder';
+import { type Recorder, recorded } from '../base/etcdctl/recorder';
 import { watchCommand } from './etcdctl';
 import type { WatchSource } from './feed';
 import { LoggedWatch } from './logged-watch';
@@ -109,7 +109,7 @@ export class Watches implements Disposable {
     if (!held) return;
     this.#held.delete(id);
     this.#changed();
-    this.#alertListeners.tell();
+    this.#alertListeners.emit();
     await held.watch.dispose();
   }
 
@@ -149,7 +149,7 @@ export class Watches implements Disposable {
       options,
       open: source.open,
       changed: () => this.#changed(),
-      alerted: () => this.#alertListeners.tell(),
+      alerted: () => this.#alertListeners.emit(),
     });
     const refused = await Promise.race([watch.taken, pause(TAKEN_WITHIN_MS, signal)]);
     if (refused || signal?.aborted) {
@@ -173,7 +173,7 @@ export class Watches implements Disposable {
   }
 
   #changed(): void {
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }
 

@@ -1,4 +1,4 @@
-import { meantFor } from '../etcd/meant';
+import { expectedClusterOf } from '../etcd/expected-cluster';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
@@ -9,7 +9,7 @@ export function workloadArea({ workloads }: { readonly workloads: Workloads }, o
   const router = {
     watch: os.watch.handler(({ input, signal }) => serveLive(workloads.get(input.connection).state, signal)),
     start: os.start.handler(({ input, signal }) =>
-      workloads.get(input.connection).start(input.plan, { ...meantFor(input), unsent: signal }),
+      workloads.get(input.connection).start(input.plan, { ...expectedClusterOf(input), unsent: signal }),
     ),
     stop: os.stop.handler(({ input }) => workloads.get(input.connection).stop()),
     dismiss: os.dismiss.handler(({ input }) => workloads.get(input.connection).dismiss()),

@@ -6,7 +6,7 @@ import { silentLog } from '../base/log';
 import { getKey, put, putOperation, txn, unchangedSince } from '../etcd/calls/kv';
 import { grantLease, leaseTimeToLive, revokeLease } from '../etcd/calls/lease';
 import { lock } from '../etcd/calls/lock';
-import type { EtcdClient } from '../etcd/links/client';
+import type { EtcdClient } from '../etcd/client/client';
 import { WatchSession } from '../etcd/watch/watch';
 import type { HistoryLine } from './history';
 import { isOwnWrite, nameIn, type WriteShape } from './operations';
@@ -26,7 +26,7 @@ const REST_MS = 100;
 /** How long the watch, and the first lease, may take after the last operation. Milliseconds. */
 const CATCH_UP_MS = 15_000;
 /** More than a history has room for. */
-const MOST_EVENTS = 300_000;
+const MAX_EVENTS = 300_000;
 
 /** Further clients beside a workload, each of which tests a promise: one watches, one lets leases expire, two compete for a lock. */
 export class Auditors {
@@ -52,7 +52,7 @@ export class Auditors {
       { key, rangeEnd: prefixEnd(key), startRevision: 1n },
       {
         events: (batch) => {
-          if (events.length > MOST_EVENTS) return;
+          if (events.length > MAX_EVENTS) return;
           // Deletions and the writes of other clients are not judged. A write of ours that comes garbled counts as missed.
           for (const { kv } of batch)
             if (kv && isOwnWrite(kv, own)) events.push({ revision: kv.modRevision, value: nameIn(kv.value) });
@@ -78,7 +78,7 @@ export class Auditors {
     await this.#catchUp(() => this.#isBehind(revision));
     if (this.#hasSeenOthers) return true;
     const { events, gaps } = this.#watched;
-    return this.#isBehind(revision) || gaps.length > 0 || events.length > MOST_EVENTS ? null : false;
+    return this.#isBehind(revision) || gaps.length > 0 || events.length > MAX_EVENTS ? null : false;
   }
 
   /** Ends them. `lines` is the workload's history, null when it is not complete; `revision` is that of its last write. */
@@ -104,8 +104,8 @@ export class Auditors {
   }
 
   async #catchUp(isBehind: () => boolean): Promise<void> {
-    const patience = AbortSignal.timeout(CATCH_UP_MS);
-    while (isBehind() && !patience.aborted) await pause(REST_MS);
+    const timeouts = AbortSignal.timeout(CATCH_UP_MS);
+    while (isBehind() && !timeouts.aborted) await pause(REST_MS);
   }
 
   #key(name: string): Buffer {

@@ -7,9 +7,9 @@ interface Placed {
 }
 
 /**
- * The operations of a complete history that etcd must not have acknowledged so: those at a revision that is older than one that was
- * acknowledged before they were sent, and reads and swaps that saw another value than the latest one at their revision. A write without an
- * answer may have happened at any time after it was sent, but only once.
+ * Finds the operations in a complete history that break etcd's guarantees: those with an older revision than one
+ * acknowledged before they were sent, and reads and swaps that saw another value than the latest one at their revision.
+ * A write without an answer may have happened at any time after it was sent, but only once.
  */
 export function contradictionsIn(lines: readonly HistoryLine[]): readonly HistoryLine[] {
   const answered = lines.flatMap((line) =>

@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileFailure } from '../base/files/file-failure';
-import { refuseForeign } from '../base/files/own-folder';
-import { PRIVATE_FOLDER } from '../base/private';
+import { assertFolderIsOurs } from '../base/files/own-folder';
+import { PRIVATE_FOLDER } from '../base/files/modes';
 
 /** Histories that are kept, the new one included. */
 const KEPT = 5;
@@ -15,7 +15,7 @@ const HISTORY = /^[\d-]{10}T[\d.-]{12}Z [\da-f]+\.jsonl$/;
 export function placeForHistory(folder: string, id: string, now = new Date()): string {
   // Names sort by time, and Windows allows no colon in them.
   const path = join(folder, `${now.toISOString().replaceAll(':', '-')} ${id}.jsonl`);
-  refuseForeign(path);
+  assertFolderIsOurs(path);
   try {
     mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
     const histories = readdirSync(folder).filter((name) => HISTORY.test(name));

@@ -1,11 +1,11 @@
 import { createWriteStream, type WriteStream } from 'node:fs';
 import type { FailureCode } from '@shared/contract/base/failures';
 import type { WorkloadPlan } from '@shared/contract/workload';
-import { Page } from '../base/memory/page';
-import { PRIVATE_FILE } from '../base/private';
+import { CompressedPage } from '../base/bytes/compressed-page';
+import { PRIVATE_FILE } from '../base/files/modes';
 
 /** About 200,000 operations. Bytes. */
-const MOST_BYTES = 32 * 2 ** 20;
+const MAX_BYTES = 32 * 2 ** 20;
 /** What a line takes, about. */
 const LINE_BYTES = 170;
 
@@ -28,7 +28,7 @@ export interface HistoryLine {
   readonly key: string;
   /** What was written or read: the value up to its first space, which no other write has. null when there was no key. */
   readonly value: string | null;
-  /** Of a compare-and-swap: the value that it replaced. One that found another value is a read of that. */
+  /** The value that a compare-and-swap replaced. A swap that found another value counts as a read of it. */
   readonly expected?: string;
   readonly sentAt: number;
   readonly answeredAt: number;
@@ -60,14 +60,14 @@ export interface HistoryEnd {
  */
 export class History {
   readonly #file: WriteStream;
-  readonly #mostBytes: number;
-  #page = new Page<HistoryLine>();
-  readonly #pages = new Set<Page<HistoryLine>>();
+  readonly #maxBytes: number;
+  #page = new CompressedPage<HistoryLine>();
+  readonly #pages = new Set<CompressedPage<HistoryLine>>();
   #bytes = 0;
   #complete = true;
 
-  constructor(path: string, head: HistoryHead, mostBytes = MOST_BYTES) {
-    this.#mostBytes = mostBytes;
+  constructor(path: string, head: HistoryHead, maxBytes = MAX_BYTES) {
+    this.#maxBytes = maxBytes;
     this.#file = createWriteStream(path, { flags: 'wx', mode: PRIVATE_FILE });
     this.#file.on('error', () => undefined);
     this.#write(head);
@@ -75,7 +75,7 @@ export class History {
 
   /** Whether there is room for an operation that is sent now. `add` always takes one that was sent while there was. */
   hasRoom(): boolean {
-    if (this.#bytes >= this.#mostBytes) this.#complete = false;
+    if (this.#bytes >= this.#maxBytes) this.#complete = false;
     return this.#complete;
   }
 

@@ -4,7 +4,7 @@ import { isFailure } from '../base/failure';
 /** What an operation sends besides its value: HTTP/2 frames, headers and the key. An estimate. */
 const OPERATION_BYTES = 150;
 /** The probes double from the first size, as TCP's window does. etcd takes 1.5 MiB by default. */
-const [FIRST_BYTES, MOST_BYTES] = [8 * 1024, 2 ** 20];
+const [FIRST_BYTES, MAX_BYTES] = [8 * 1024, 2 ** 20];
 
 /** What a plan sends or receives in a second, whichever is more. Without a rate, each client needs one answer within `answerMs`. */
 export function bytesPerSecond(
@@ -28,11 +28,11 @@ export async function isTooNarrow(
     await send(size);
     return performance.now() - sentAt;
   }
-  const most = Math.min(bytes, MOST_BYTES);
+  const max = Math.min(bytes, MAX_BYTES);
   try {
     const limitMs = (await timed(0)) + 1000;
-    for (let size = 0; size < most;) {
-      size = Math.min(most, 2 * size || FIRST_BYTES);
+    for (let size = 0; size < max;) {
+      size = Math.min(max, 2 * size || FIRST_BYTES);
       // One slow answer may be a stall.
       if ((await timed(size)) > limitMs && (await timed(size)) > limitMs) return true;
     }

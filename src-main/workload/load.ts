@@ -7,9 +7,9 @@ import { silentLog } from '../base/log';
 import { keepAliveOnce } from '../etcd/calls/lease';
 import { hasValue, putOperation, range, rangeOperation } from '../etcd/calls/kv';
 import { KV } from '../etcd/gen/kv_pb';
-import { EtcdClient } from '../etcd/links/client';
-import { openCredentials } from '../etcd/links/credentials';
-import { verdictOf } from '../etcd/verdict';
+import { EtcdClient } from '../etcd/client/client';
+import { openCredentials } from '../etcd/client/credentials';
+import { retryVerdictOf } from '../etcd/retry-verdict';
 import { Auditors } from './auditors';
 import { contradictionsIn, lastWriteTo, missingKeys } from './check';
 import { History, type HistoryLine } from './history';
@@ -17,27 +17,27 @@ import { bytesPerSecond, isTooNarrow } from './link-width';
 import { memberFor } from './member-choice';
 import { nameIn, type Operation, Operations, valueOf, type WriteShape } from './operations';
 import { isChangedByOther } from './other-clients';
-import type { Desk, Order, Progress } from './protocol';
-import { MOST_WRITTEN, roomAt, UNTOLD_ROOM } from './room';
+import type { WorkerPort, WorkloadSpec, Progress } from './protocol';
+import { MAX_WRITTEN, writeBudgetAt, DEFAULT_WRITE_BUDGET } from './write-budget';
 import { RunningNodes } from './running-nodes';
 import { Tally } from './tally';
 import { Trace } from './trace';
 
 /** How long an operation may wait to be sent, and then for its answer, unless the link is slow. Milliseconds. */
-const PATIENCE_MS = 2000;
+const MAX_WAIT_MS = 2000;
 /**
  * Operations that wait for their answers while the rate is fixed; others wait to be sent. With so many, up to 750 operations a
  * second go on while none is answered, so that the first one after an election shows its end.
  */
-const MOST_IN_FLIGHT = 1500;
+const MAX_IN_FLIGHT = 1500;
 /** An answer has one key, which another client may have given etcd's largest value. */
 const ANSWER_BYTES = 2 * 2 ** 20;
 /** How often the load checks what is due. Milliseconds. */
 const TICK_MS = 5;
-/** A client that goes as fast as it can rests for so long after a failure. Milliseconds. */
+/** A client that goes as fast as it can rests for this long after a failure. Milliseconds. */
 const FAILED_REST_MS = 50;
 const TELL_MS = 200;
-/** A third of the lease's time, and a look at members that did not answer. Milliseconds. */
+/** How often to renew the lease (a third of its TTL) and to probe members that did not answer. Milliseconds. */
 const RENEW_MS = 20_000;
 const LOOK_MS = 1000;
 /** What etcd keeps of each write besides its value, about. Bytes. */
@@ -45,7 +45,7 @@ const WRITE_BYTES = 150;
 /** A workload reads its clock several times a second, so a step this long means that it did not run. */
 const SLEPT_MS = 10_000;
 /** How many missing keys, and how many wrong reads, are looked up in etcd's history. One that another client changed is enough. */
-const MOST_LOOKED_UP = 5;
+const MAX_LOOKED_UP = 5;
 
 /** Failures that stay, besides denied access: the next operation would fail like this one. */
 const lasting: ReadonlySet<string> = new Set([
@@ -56,15 +56,15 @@ const lasting: ReadonlySet<string> = new Set([
   'OTHER_CLUSTER',
 ]);
 
-/** Does what is asked at a desk: starts one workload, and stops it, at the latest when the desk closes. */
-export function serveLoad(desk: Desk): void {
+/** Serves the requests on a port: starts one workload, and stops it on request or when the port closes. */
+export function serveLoad(parent: WorkerPort): void {
   let load: Load | null = null;
-  desk.on('close', () => load?.end({ kind: 'stopped' }));
-  desk.on('message', (request) => {
+  parent.on('close', () => load?.end({ kind: 'stopped' }));
+  parent.on('message', (request) => {
     if (request.kind === 'stop') load?.end(request.why);
     else if (request.kind === 'running') load?.nodes?.set(request.endpoints);
     else {
-      load = new Load(request.order, desk);
+      load = new Load(request.spec, parent);
       void load.run();
     }
   });
@@ -82,8 +82,8 @@ interface Answer {
 class Load {
   /** Null for a remote cluster. */
   readonly nodes: RunningNodes | null;
-  readonly #order: Order;
-  readonly #desk: Desk;
+  readonly #spec: WorkloadSpec;
+  readonly #parent: WorkerPort;
   readonly #client: EtcdClient;
   readonly #clients: readonly Operations[];
   readonly #tally = new Tally();
@@ -106,12 +106,12 @@ class Load {
   #whenFull: WorkloadEnd = { kind: 'size' };
   #isLeaseOver = false;
   /** Follows the round trip at the start, so a cluster that slows down under the load gets no more time. */
-  #answerMs = PATIENCE_MS;
+  #answerMs = MAX_WAIT_MS;
 
-  constructor(order: Order, desk: Desk) {
-    const { id, plan, access, running, history } = order;
-    this.#order = order;
-    this.#desk = desk;
+  constructor(spec: WorkloadSpec, parent: WorkerPort) {
+    const { id, plan, access, running, history } = spec;
+    this.#spec = spec;
+    this.#parent = parent;
     this.nodes = running && new RunningNodes(running);
     this.#client = clientOf(access, this.nodes);
     // Further writes would cover up those that a restore has lost.
@@ -131,7 +131,7 @@ class Load {
   }
 
   async run(): Promise<void> {
-    const { id, plan, access, isAudited } = this.#order;
+    const { id, plan, access, isAudited } = this.#spec;
     const { minutes, perSecond } = plan;
     const auditors = isAudited
       ? new Auditors(clientOf(access, this.nodes), `${WORKLOAD_PREFIX}${id}/`, this.#writeShape)
@@ -153,22 +153,22 @@ class Load {
     const progress = this.#progress();
     const check = await this.#check(auditors, BigInt(progress.figures.revision ?? 0));
     this.#client.dispose();
-    this.#desk.postMessage({ kind: 'ended', why: this.#why, ...progress, check });
+    this.#parent.postMessage({ kind: 'ended', why: this.#why, ...progress, check });
   }
 
   /** Finds out how much it may write, and how slow the link is. A member that hangs does not hold it up. */
   async #prepare(): Promise<void> {
-    const { plan, access, quota, isAudited } = this.#order;
-    const followLink = () => (this.#answerMs = this.#client.limitMs(PATIENCE_MS));
+    const { plan, access, quota, isAudited } = this.#spec;
+    const followLink = () => (this.#answerMs = this.#client.limitMs(MAX_WAIT_MS));
     // A distant member may answer only after the start.
     const probed = this.#client.check().then(followLink);
     // A drill may fill its own cluster, but all its nodes write to one disk.
     const room = isAudited
-      ? await probed.then(() => MOST_WRITTEN / access.endpoints.length)
-      : await roomAt(this.#client, access.endpoints, quota, this.#ending.signal);
+      ? await probed.then(() => MAX_WRITTEN / access.endpoints.length)
+      : await writeBudgetAt(this.#client, access.endpoints, quota, this.#ending.signal);
     followLink();
     if (room === null) this.#whenFull = { kind: 'untold-size' };
-    this.#writesLeft = Math.floor((room ?? UNTOLD_ROOM) / (plan.valueBytes + WRITE_BYTES));
+    this.#writesLeft = Math.floor((room ?? DEFAULT_WRITE_BUDGET) / (plan.valueBytes + WRITE_BYTES));
     if (this.#writesLeft <= 0 && plan.readPercent < 100) this.end(this.#whenFull);
     if (!isAudited && (await this.#wouldFlood())) this.end({ kind: 'narrow-link' });
   }
@@ -177,12 +177,12 @@ class Load {
   #wouldFlood(): Promise<boolean> {
     const answering = this.#client.health.value.filter(({ state }) => state === 'answers');
     const { signal } = this.#ending;
-    return isTooNarrow(bytesPerSecond(this.#order.plan, this.#answerMs), (bytes) =>
+    return isTooNarrow(bytesPerSecond(this.#spec.plan, this.#answerMs), (bytes) =>
       Promise.all(
         answering.map(({ endpoint }) => {
           const key = this.#key('.'.repeat(bytes / answering.length));
           const request = { key, countOnly: true, serializable: true };
-          return this.#client.callAt(endpoint, KV.method.range, request, { signal, mostBytes: ANSWER_BYTES });
+          return this.#client.callAt(endpoint, KV.method.range, request, { signal, maxBytes: ANSWER_BYTES });
         }),
       ),
     );
@@ -227,9 +227,9 @@ class Load {
     if (this.#why.kind === 'other-history') return false;
     const surprises = [
       ...missing
-        .slice(0, MOST_LOOKED_UP)
+        .slice(0, MAX_LOOKED_UP)
         .map((name) => ({ key: this.#key(name), writtenAt: this.#latest.get(name) ?? 0n, seenAt: 0n })),
-      ...wrong.slice(0, MOST_LOOKED_UP).map(({ key: name, revision }) => {
+      ...wrong.slice(0, MAX_LOOKED_UP).map(({ key: name, revision }) => {
         const seenAt = BigInt(revision ?? 0);
         return { key: this.#key(name), writtenAt: lastWriteTo(name, seenAt, lines), seenAt };
       }),
@@ -257,7 +257,7 @@ class Load {
       const found = kvs.map(({ key, modRevision }) => [nameOf(key), modRevision] as const);
       this.#lacksVersions = kvs.some(({ key, version }) => version < (this.#writes.get(nameOf(key)) ?? 0));
       const missing = missingKeys(this.#latest, new Map(found));
-      if (missing.length > 0) await keepAliveOnce(this.#client, this.#order.lease);
+      if (missing.length > 0) await keepAliveOnce(this.#client, this.#spec.lease);
       return missing.length === 0 && this.#why.kind === 'other-history' ? null : missing;
     } catch (error) {
       if (!isFailure(error)) throw error;
@@ -267,11 +267,11 @@ class Load {
   }
 
   #key(name: string): Buffer {
-    return Buffer.from(`${WORKLOAD_PREFIX}${this.#order.id}/${name}`);
+    return Buffer.from(`${WORKLOAD_PREFIX}${this.#spec.id}/${name}`);
   }
 
   get #writeShape(): WriteShape {
-    return { lease: this.#order.lease, valueBytes: this.#order.plan.valueBytes };
+    return { lease: this.#spec.lease, valueBytes: this.#spec.plan.valueBytes };
   }
 
   /** Milliseconds since the start. If the computer sleeps, the workload ends, and that time does not count as an outage. */
@@ -287,7 +287,7 @@ class Load {
 
   /** Sends what is due, whatever became of the operations before: a slow answer delays no other one. */
   async #keepPace(everyMs: number): Promise<void> {
-    const maySend = () => this.#inFlight.size < MOST_IN_FLIGHT && !this.#ending.signal.aborted;
+    const maySend = () => this.#inFlight.size < MAX_IN_FLIGHT && !this.#ending.signal.aborted;
     for (let next = 0; !this.#ending.signal.aborted;) {
       for (; next * everyMs <= this.#now && maySend(); next++) {
         const done = this.#operate(next % this.#clients.length, next * everyMs);
@@ -315,14 +315,14 @@ class Load {
     const isWrite = operation.kind !== 'get';
     this.#tally.asked(dueAt);
     if (isWrite) this.#trace.writeIsDue(dueAt);
-    if (sentAt - dueAt > PATIENCE_MS) {
-      const late = new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs: PATIENCE_MS });
+    if (sentAt - dueAt > MAX_WAIT_MS) {
+      const late = new Failure('DEADLINE_EXCEEDED', { endpoint, afterMs: MAX_WAIT_MS });
       this.#tally.failed(sentAt, late.value, false);
       this.#trace.failed(dueAt, isWrite);
       return false;
     }
     const isKept = this.#history.hasRoom();
-    const swaps = isWrite && this.#order.isAudited && client % 2 === 0;
+    const swaps = isWrite && this.#spec.isAudited && client % 2 === 0;
     const expected = swaps ? (this.#seen.get(operation.key) ?? null) : null;
     const sent = {
       client,
@@ -351,7 +351,7 @@ class Load {
       const answer = { value: operation.value, answeredAt, revision: null, failure: error.code };
       if (isKept) this.#history.add({ ...sent, ...answer, outcome: isUnknown ? 'unknown' : 'failed' });
       this.#isLeaseOver ||= error.code === 'LEASE_NOT_FOUND';
-      const isExpected = this.#order.isAudited && error.code === 'NO_SPACE';
+      const isExpected = this.#spec.isAudited && error.code === 'NO_SPACE';
       const lasts = lasting.has(error.code) || isAccessDenied(error.code);
       if (lasts && !isExpected) this.end({ kind: 'failed', failure: error.value });
       return false;
@@ -365,9 +365,9 @@ class Load {
   }
 
   async #ask(endpoint: string, { key: name, value }: Operation, expected: string | null): Promise<Answer> {
-    const { plan, lease } = this.#order;
+    const { plan, lease } = this.#spec;
     const key = this.#key(name);
-    const options = { deadlineMs: this.#answerMs, needsLeader: true, mostBytes: ANSWER_BYTES };
+    const options = { deadlineMs: this.#answerMs, needsLeader: true, maxBytes: ANSWER_BYTES };
     if (value === null) {
       const { header, kvs } = await this.#client.callAt(endpoint, KV.method.range, { key }, options);
       return { operation: 'get', revision: header?.revision ?? 0n, value: nameIn(kvs[0]?.value) };
@@ -391,11 +391,11 @@ class Load {
 
   /** Without a leader it fails, and leases do not end either. */
   async #renew(): Promise<void> {
-    await keepAliveOnce(this.#client, this.#order.lease).catch(() => undefined);
+    await keepAliveOnce(this.#client, this.#spec.lease).catch(() => undefined);
   }
 
   #tell(): void {
-    this.#desk.postMessage({ kind: 'figures', ...this.#progress() });
+    this.#parent.postMessage({ kind: 'figures', ...this.#progress() });
   }
 
   #progress(): Progress {
@@ -403,7 +403,10 @@ class Load {
   }
 }
 
-function clientOf({ endpoints, ...identity }: Order['access'], nodes: RunningNodes | null): EtcdClient {
+function clientOf(
+  { endpoints, ...identity }: WorkloadSpec['access'],
+  nodes: RunningNodes | null,
+): EtcdClient {
   const credentials = openCredentials({ ...identity, ...(nodes && { route: nodes.route }) });
   return new EtcdClient({ endpoints, credentials, log: silentLog });
 }
@@ -413,7 +416,7 @@ function foundNothing({ operation, outcome, value }: HistoryLine): boolean {
 }
 
 function mayHaveHappened(failure: Failure): boolean {
-  const verdict = verdictOf(failure);
+  const verdict = retryVerdictOf(failure);
   // etcd applies the write that crosses its quota, and answers it with this error.
   return failure.code === 'NO_SPACE' || verdict === 'unclear' || verdict === 'answered';
 }

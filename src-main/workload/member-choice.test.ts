@@ -1,6 +1,6 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { expect, it } from 'vitest';
-import type { EndpointHealth } from '../etcd/links/endpoint-link';
+import type { EndpointHealth } from '../etcd/client/upstream';
 import { memberFor } from './member-choice';
 
 const answers = (endpoint: string): EndpointHealth => ({ endpoint, state: 'answers', failure: null });

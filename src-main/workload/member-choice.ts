@@ -1,4 +1,4 @@
-import type { EndpointHealth } from '../etcd/links/endpoint-link';
+import type { EndpointHealth } from '../etcd/client/upstream';
 
 /**
  * The endpoint that a client uses now: its own one as long as that answers, else the next one that does, as etcd's own

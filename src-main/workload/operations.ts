@@ -39,12 +39,12 @@ export function valueOf(name: string, bytes: number): Buffer {
 }
 
 /** Every value has room for its name: see `workloadLimits`. Of a value that is not ours, no more is kept. Bytes. */
-const LONGEST_NAME = workloadLimits.valueBytes.least;
+const MAX_NAME_LENGTH = workloadLimits.valueBytes.min;
 
-/** What `valueOf` was told; null without a value. */
+/** The name that `valueOf` put into a value; null without a value. */
 export function nameIn(value: Uint8Array | undefined): string | null {
   if (value === undefined) return null;
-  const end = value.subarray(0, LONGEST_NAME).indexOf(0x20);
+  const end = value.subarray(0, MAX_NAME_LENGTH).indexOf(0x20);
   return Buffer.from(value.subarray(0, end < 0 ? 0 : end)).toString();
 }
 

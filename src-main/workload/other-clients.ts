@@ -1,11 +1,11 @@
 import { isFailure } from '../base/failure';
 import { rangeOperation, txn } from '../etcd/calls/kv';
-import type { CallOptions } from '../etcd/links/call-options';
-import type { EtcdClient } from '../etcd/links/client';
+import type { CallOptions } from '../etcd/client/call-options';
+import type { EtcdClient } from '../etcd/client/client';
 import { isOwnWrite, type WriteShape } from './operations';
 
 /** A key that was not as the workload had left it. */
-export interface Surprise {
+export interface UnexpectedChange {
   readonly key: Uint8Array;
   /** The revision of its last acknowledged write before that; 0 when it had none. */
   readonly writtenAt: bigint;
@@ -19,7 +19,7 @@ export interface Surprise {
  */
 export async function isChangedByOther(
   client: EtcdClient,
-  { key, writtenAt, seenAt }: Surprise,
+  { key, writtenAt, seenAt }: UnexpectedChange,
   own: WriteShape,
   options: CallOptions,
 ): Promise<boolean | null> {

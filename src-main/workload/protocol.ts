@@ -1,10 +1,10 @@
 import type { ClientNews } from '@shared/contract/moments';
 import type { WorkloadCheck, WorkloadEnd, WorkloadFigures, WorkloadPlan } from '@shared/contract/workload';
-import type { Access } from '../etcd/links/credentials';
+import type { Access } from '../etcd/client/credentials';
 
 /** What passes between the engine and the thread of a workload. */
 
-export interface Order {
+export interface WorkloadSpec {
   readonly id: string;
   readonly plan: WorkloadPlan;
   /** Whether half of the writes compare first, `Auditors` run beside it, and it outlasts a full database. */
@@ -21,9 +21,9 @@ export interface Order {
   readonly history: string;
 }
 
-/** `start` comes first. `running` updates the order's field of that name. */
+/** `start` comes first. `running` updates the spec's field of that name. */
 export type WorkloadRequest =
-  | { readonly kind: 'start'; readonly order: Order }
+  | { readonly kind: 'start'; readonly spec: WorkloadSpec }
   | { readonly kind: 'running'; readonly endpoints: readonly string[] }
   | { readonly kind: 'stop'; readonly why: WorkloadEnd };
 
@@ -39,8 +39,8 @@ export type WorkloadReport = Progress &
     | { readonly kind: 'ended'; readonly why: WorkloadEnd; readonly check: WorkloadCheck }
   );
 
-/** Where requests come from, and reports go to: a thread's port. */
-export interface Desk {
+/** The worker's end of the message channel: it receives requests and sends reports. */
+export interface WorkerPort {
   on(event: 'message', listener: (request: WorkloadRequest) => void): void;
   on(event: 'close', listener: () => void): void;
   postMessage(report: WorkloadReport): void;

@@ -8,7 +8,7 @@ interface Order {
 }
 
 /** Orders that are tried for one key, at most. */
-const MOST_ORDERS = 300_000;
+const MAX_ORDERS = 300_000;
 
 /**
  * Whether the operations on one key have any order that a single register could have answered, and that keeps their order in
@@ -21,7 +21,7 @@ export function isLinearizable(ofKey: readonly HistoryLine[]): boolean | null {
   const open: Order[] = [{ next: 0, ahead: [], value: null }];
   for (let order = open.pop(); order; order = open.pop()) {
     if (order.next === operations.length) return true;
-    if (tried.size > MOST_ORDERS) return null;
+    if (tried.size > MAX_ORDERS) return null;
     for (const longer of continuations(order, operations).reverse()) {
       const name = JSON.stringify(longer);
       if (!tried.has(name)) open.push(longer);

@@ -3,7 +3,7 @@ import type { WorkloadCheck, WorkloadEnd } from '@shared/contract/workload';
 import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
 import { serveLoad } from './load';
-import type { Order, Progress, WorkloadReport } from './protocol';
+import type { WorkloadSpec, Progress, WorkloadReport } from './protocol';
 
 export interface Ended {
   readonly why: WorkloadEnd;
@@ -12,7 +12,7 @@ export interface Ended {
 }
 
 /** A workload under way. */
-export interface Loading {
+export interface RunningLoad {
   /** Tells it which nodes of a local cluster run now. */
   setRunning(endpoints: readonly string[]): void;
   /** Sends nothing more; it ends once the last operations are answered. */
@@ -23,7 +23,7 @@ export interface Loading {
 }
 
 export interface LoadOptions {
-  /** The built thread; null to run in this one, for tests. */
+  /** The built worker script. Tests pass null to run the workload in this thread. */
   readonly thread: string | null;
   readonly log: Log;
   readonly tell: (progress: Progress) => void;
@@ -33,8 +33,8 @@ export interface LoadOptions {
 const resourceLimits = { maxYoungGenerationSizeMb: 6 };
 
 /** Runs a workload in a thread of its own. */
-export function startLoad(order: Order, { thread, log, tell }: LoadOptions): Loading {
-  const worker = thread === null ? deskHere() : new Worker(thread, { resourceLimits });
+export function startLoad(spec: WorkloadSpec, { thread, log, tell }: LoadOptions): RunningLoad {
+  const worker = thread === null ? inProcessPort() : new Worker(thread, { resourceLimits });
   const close = () => {
     if (worker instanceof Worker) void worker.terminate();
     else worker.close();
@@ -50,7 +50,7 @@ export function startLoad(order: Order, { thread, log, tell }: LoadOptions): Loa
     );
   });
   void ended.then(close);
-  worker.postMessage({ kind: 'start', order });
+  worker.postMessage({ kind: 'start', spec });
   return {
     setRunning: (endpoints) => worker.postMessage({ kind: 'running', endpoints }),
     stop: (why) => worker.postMessage({ kind: 'stop', why }),
@@ -59,7 +59,7 @@ export function startLoad(order: Order, { thread, log, tell }: LoadOptions): Loa
   };
 }
 
-function deskHere(): MessagePort {
+function inProcessPort(): MessagePort {
   const { port1, port2 } = new MessageChannel();
   serveLoad(port2);
   return port1;

@@ -1,19 +1,19 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { STEP_MS, STEPS, type WorkloadFigures } from '@shared/contract/workload';
 import { Latencies } from './latencies';
-import { Silence } from './silence';
+import { OutageTimer } from './outage-timer';
 
 interface Step {
   acknowledged: number;
   failed: number;
 }
 
-/** Counts what becomes of a workload's operations. Times are milliseconds since its start. */
+/** Counts the outcomes of a workload's operations. Times are milliseconds since its start. */
 export class Tally {
   readonly #steps: Step[] = [{ acknowledged: 0, failed: 0 }];
   readonly #failures = new Map<string, { count: number; last: FailureValue }>();
   readonly #latencies = new Latencies();
-  readonly #silence = new Silence();
+  readonly #silence = new OutageTimer();
   #step = 0;
   #acknowledged = 0;
   #failed = 0;
@@ -34,7 +34,7 @@ export class Tally {
     if (revision > this.#revision) this.#revision = revision;
   }
 
-  /** `isUnknown` tells of a write that may have happened all the same. */
+  /** `isUnknown` marks a failed write that may still have taken effect. */
   failed(at: number, failure: FailureValue, isUnknown: boolean): void {
     this.#stepAt(at).failed++;
     this.#failed++;
@@ -59,7 +59,7 @@ export class Tally {
       failures: [...this.#failures.values()].sort((one, other) => other.count - one.count),
       revision: this.#revision === 0n ? null : String(this.#revision),
       silentMs: this.#silence.nowMs(at),
-      longestSilenceMs: this.#silence.longestMs(at),
+      longestSilenceMs: this.#silence.maxMs(at),
     };
   }
 

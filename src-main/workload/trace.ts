@@ -1,8 +1,8 @@
 import { type ClientNews, type ClientSample, type Period, SAMPLE } from '@shared/contract/moments';
-import { Silence } from './silence';
+import { OutageTimer } from './outage-timer';
 
 const SAMPLE_MS = SAMPLE / 1000;
-/** A failure counts at the time when its operation was due, so a sample can still change for so many more: 10 s. */
+/** A failure counts at the time when its operation was due, so a sample can still change for this many more: 10 s. */
 const OPEN_SAMPLES = 100;
 
 interface Counted {
@@ -11,12 +11,15 @@ interface Counted {
   readonly latenciesMs: number[];
 }
 
-/** What the timeline shows of a workload. Takes milliseconds since its start, and tells microseconds since 1970. */
+/**
+ * What the timeline shows of a workload. Takes milliseconds since the workload's start, and reports microseconds since
+ * 1970.
+ */
 export class Trace {
   readonly #startedAt: number;
   readonly #samples = new Map<number, Counted>();
   readonly #changed = new Set<number>();
-  readonly #writes = new Silence();
+  readonly #writes = new OutageTimer();
   #outages: Period[] = [];
   /** Samples that are over and were told. */
   #told = 0;

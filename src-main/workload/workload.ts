@@ -6,15 +6,15 @@ import { Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
-import { setBack } from '../base/pace/set-back';
+import { clockRollback } from '../base/scheduling/clock-rollback';
 import { grantLease, revokeLease } from '../etcd/calls/lease';
-import type { EtcdClient } from '../etcd/links/client';
-import type { Access } from '../etcd/links/credentials';
-import type { Meant } from '../etcd/meant';
+import type { EtcdClient } from '../etcd/client/client';
+import type { Access } from '../etcd/client/credentials';
+import type { ExpectedCluster } from '../etcd/expected-cluster';
 import type { Timeline } from '../timeline/timeline';
 import { placeForHistory } from './history-folder';
-import type { Order, Progress } from './protocol';
-import { type Loading, startLoad } from './start-load';
+import type { WorkloadSpec, Progress } from './protocol';
+import { type RunningLoad, startLoad } from './start-load';
 
 /** When the app crashes, the keys of a workload are gone after this time: their lease ends. Seconds. */
 const LEASE_SECONDS = 60;
@@ -29,7 +29,7 @@ export interface WorkloadNeeds {
   readonly access: () => Promise<Access>;
   /** On a local cluster the workload outlives a removed node, since it is meant to show what that costs. */
   readonly isLocal: boolean;
-  /** See `Order`. */
+  /** See `WorkloadSpec`. */
   readonly quota: () => number;
   readonly timeline: Pick<Timeline, 'add' | 'addClients'>;
   /** Where histories are kept. */
@@ -39,8 +39,8 @@ export interface WorkloadNeeds {
   readonly log: Log;
 }
 
-interface StartOptions extends Meant {
-  /** See `Order`. */
+interface StartOptions extends ExpectedCluster {
+  /** See `WorkloadSpec`. */
   readonly isAudited?: boolean;
   /** Cancels the start while it waits for a leader. */
   readonly unsent?: AbortSignal | undefined;
@@ -55,7 +55,7 @@ export class Workload implements Disposable {
   readonly #needs: WorkloadNeeds;
   readonly #state = new LiveValue<WorkloadState>({ run: null });
   #starting: Promise<void> | null = null;
-  #loading: Loading | null = null;
+  #load: RunningLoad | null = null;
   #ended: Promise<void> = Promise.resolve();
   #isDisposed = false;
 
@@ -69,24 +69,24 @@ export class Workload implements Disposable {
 
   /** For the failures see the contract. */
   start(plan: WorkloadPlan, options: StartOptions = {}): Promise<void> {
-    if (this.#loading ?? this.#starting) return Promise.reject(new Failure('WORKLOAD_RUNNING', {}));
+    if (this.#load ?? this.#starting) return Promise.reject(new Failure('WORKLOAD_RUNNING', {}));
     this.#starting = this.#start(plan, options).finally(() => (this.#starting = null));
     return this.#starting;
   }
 
   async stop(): Promise<void> {
-    this.#loading?.stop({ kind: 'stopped' });
+    this.#load?.stop({ kind: 'stopped' });
     await this.#ended;
   }
 
   /** Forgets the one that has ended. */
   dismiss(): void {
-    if (!this.#loading) this.#state.value = { run: null };
+    if (!this.#load) this.#state.value = { run: null };
   }
 
   async dispose(): Promise<void> {
     this.#isDisposed = true;
-    this.#loading?.kill();
+    this.#load?.kill();
     await this.#ended;
   }
 
@@ -107,47 +107,47 @@ export class Workload implements Disposable {
     return { ...access, endpoints: endpoints ?? access.endpoints };
   }
 
-  #run(order: Order, client: EtcdClient): void {
-    const { id, plan, history } = order;
+  #run(spec: WorkloadSpec, client: EtcdClient): void {
+    const { id, plan, history } = spec;
     const { thread, log, timeline } = this.#needs;
     const startedAt = new Date().toISOString();
     this.#state.value = {
       run: { id, plan, startedAt, phase: { kind: 'running' }, figures: null, history },
     };
-    const lagThen = setBack.lag();
+    const lagThen = clockRollback.lag();
     const tell = ({ figures, news }: Progress) => {
       timeline.addClients(news, lagThen);
       this.#tell({ figures });
     };
     this.#mark({ kind: 'load-starts' });
-    const loading = startLoad(order, { thread, log, tell });
-    this.#loading = loading;
+    const load = startLoad(spec, { thread, log, tell });
+    this.#load = load;
     const redirects = client.onRedirect(() => {
-      if (order.running) loading.setRunning(client.endpoints);
-      void this.#stopIfRedirected(order.access, loading);
+      if (spec.running) load.setRunning(client.endpoints);
+      void this.#stopIfRedirected(spec.access, load);
     });
-    void loading.ended.then(() => redirects.dispose());
-    this.#ended = this.#afterwards(order.lease, client.lineage.clusterId, loading);
-    if (this.#isDisposed) loading.kill();
+    void load.ended.then(() => redirects.dispose());
+    this.#ended = this.#afterwards(spec.lease, client.lineage.clusterId, load);
+    if (this.#isDisposed) load.kill();
   }
 
   /** The load has its own clients, which would keep using an endpoint that the user has removed. */
-  async #stopIfRedirected(used: Access, loading: Loading): Promise<void> {
+  async #stopIfRedirected(used: Access, load: RunningLoad): Promise<void> {
     const now = await this.#needs.access().catch(() => null);
     const left = used.endpoints.filter((endpoint) => now?.endpoints.includes(endpoint));
     // With less than half of the nodes, the load could report an outage while a quorum serves.
     const hasHalf = 2 * left.length >= (now?.endpoints.length ?? Infinity);
     const hasEndpoints = left.length === used.endpoints.length || (this.#needs.isLocal && hasHalf);
     if (!hasEndpoints || !isDeepStrictEqual({ ...now, endpoints: used.endpoints }, used))
-      loading.stop({ kind: 'redirected' });
+      load.stop({ kind: 'redirected' });
   }
 
-  async #afterwards(lease: bigint, clusterId: bigint, { ended }: Loading): Promise<void> {
+  async #afterwards(lease: bigint, clusterId: bigint, { ended }: RunningLoad): Promise<void> {
     const { why, check } = await ended;
     this.#mark({ kind: 'load-ends', check });
     this.#tell({ phase: { kind: 'ending' } });
     const removed = await this.#remove(lease, clusterId, why);
-    this.#loading = null;
+    this.#load = null;
     this.#tell({ phase: { kind: 'ended', why, check, removed } });
   }
 

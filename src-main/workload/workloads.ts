@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { defaultTuning, quotaOf } from '@shared/contract/local';
-import type { HostCapabilities } from '../base/host';
+import type { HostCapabilities } from '../base/host/capabilities';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
 import type { Connections } from '../connections/connections';

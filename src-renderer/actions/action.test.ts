@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { type Action, commandsOf, hindranceOf, menuOf } from './action';
+import { type Action, commandsOf, disabledReasonOf, menuOf } from './action';
 
 interface Thing {
   readonly name: string;
@@ -19,7 +19,7 @@ function actions(run = vi.fn()): readonly Action<Thing>[] {
       title: () => 'Rename',
       command: 'Rename',
       writes: true,
-      hindrance: ({ name }) => (name === '' ? 'It has no name.' : null),
+      disabledReason: ({ name }) => (name === '' ? 'It has no name.' : null),
       run,
     },
     { id: 'remove', section: 'edit', title: () => 'Delete', writes: true, destroys: true, run },
@@ -70,7 +70,7 @@ describe('a menu of actions', () => {
 
 describe('a read-only connection', () => {
   it('refuses every action that writes, whatever else is true of it, and no other', () => {
-    const refused = actions().map((action) => hindranceOf(action, { ...file, name: '' }, readOnly));
+    const refused = actions().map((action) => disabledReasonOf(action, { ...file, name: '' }, readOnly));
     expect(refused).toEqual([null, null, 'Read-only.', 'Read-only.']);
   });
 
@@ -98,7 +98,10 @@ describe('the palette', () => {
 
   it('cannot run what is hindered, and has nothing without a subject', () => {
     const commands = commandsOf('things', 'Things', actions(), file, readOnly);
-    expect(commands.map(({ hindrance }) => hindrance?.() ?? null)).toEqual([null, readOnly.readOnly]);
+    expect(commands.map(({ disabledReason }) => disabledReason?.() ?? null)).toEqual([
+      null,
+      readOnly.readOnly,
+    ]);
     expect(commandsOf('things', 'Things', actions(), null, writable)).toEqual([]);
   });
 });

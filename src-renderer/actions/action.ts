@@ -27,7 +27,7 @@ export interface Action<Subject> {
   /** Whether it makes sense for the subject; otherwise it is hidden. */
   readonly applies?: (subject: Subject) => boolean;
   /** Why it is impossible now, as a sentence; null when it is possible. */
-  readonly hindrance?: (subject: Subject) => string | null;
+  readonly disabledReason?: (subject: Subject) => string | null;
   /** Whether an action that switches something is on. */
   readonly checked?: (subject: Subject) => boolean;
   /** Menus draw a line between sections. */
@@ -42,8 +42,8 @@ export interface ActionRules {
 }
 
 /** Why an action is impossible now; null when it is possible. */
-export function hindranceOf<S>(action: Action<S>, subject: S, { readOnly }: ActionRules): string | null {
-  return action.writes && readOnly !== null ? readOnly : (action.hindrance?.(subject) ?? null);
+export function disabledReasonOf<S>(action: Action<S>, subject: S, { readOnly }: ActionRules): string | null {
+  return action.writes && readOnly !== null ? readOnly : (action.disabledReason?.(subject) ?? null);
 }
 
 /** The actions that make sense for a subject, as menu entries. A disabled entry says why. */
@@ -61,12 +61,12 @@ export function menuOf<S>(
 }
 
 function entryOf<S>(action: Action<S>, subject: S, rules: ActionRules): MenuItem {
-  const hindrance = hindranceOf(action, subject, rules);
+  const disabledReason = disabledReasonOf(action, subject, rules);
   const said = {
     id: action.id,
     label: action.title(subject),
-    hint: hindrance ?? action.hint?.(subject),
-    disabled: hindrance !== null,
+    hint: disabledReason ?? action.hint?.(subject),
+    disabled: disabledReason !== null,
     run: () => action.run(subject),
   };
   if (action.checked) return { ...said, kind: 'check', checked: action.checked(subject) };
@@ -96,7 +96,7 @@ export function commandsOf<S>(
         title: action.command,
         group,
         shortcut: action.shortcut,
-        hindrance: () => hindranceOf(action, subject, rules),
+        disabledReason: () => disabledReasonOf(action, subject, rules),
         run: () => action.run(subject),
       },
     ];

@@ -6,7 +6,7 @@ import { announceConflict, announceFailedWrite, announceFailure, type Write } fr
 
 interface AttemptOptions {
   readonly isOpen?: () => boolean;
-  /** Names a write to the cluster, which can fail long after its dialog was closed. */
+  /** Describes the write for a toast, because it can fail long after its dialog was closed. */
   readonly write?: Write;
 }
 

@@ -11,15 +11,15 @@ export interface Command {
   readonly group?: string | undefined;
   /** See `shortcut.ts`. */
   readonly shortcut?: string | undefined;
-  /** Works as well, but is not shown. */
+  /** A second shortcut, which is not displayed. */
   readonly otherShortcut?: string | undefined;
-  /** Whether it is one of many alike, which the palette lists only once something is typed. */
+  /** Whether it is one of many similar commands, which the palette lists only after the user types something. */
   readonly searchOnly?: boolean | undefined;
   readonly run: () => void;
   /** Whether it makes sense now. If not, it is hidden and its shortcut does nothing. */
   readonly enabled?: (() => boolean) | undefined;
   /** Why it is impossible now, as a sentence; null when it is possible. The palette shows it with that reason. */
-  readonly hindrance?: (() => string | null) | undefined;
+  readonly disabledReason?: (() => string | null) | undefined;
 }
 
 const sources = shallowReactive(new Set<MaybeRefOrGetter<readonly Command[]>>());
@@ -40,7 +40,7 @@ export function registerCommands(source: MaybeRefOrGetter<readonly Command[]>): 
   onScopeDispose(() => sources.delete(source));
 }
 
-const isPossible = ({ hindrance }: Command) => (hindrance?.() ?? null) === null;
+const isPossible = ({ disabledReason }: Command) => (disabledReason?.() ?? null) === null;
 
 /** Runs a command by its id; false when it is missing or cannot run now. */
 export function runCommand(id: string): boolean {
@@ -60,7 +60,10 @@ export function runShortcut(press: KeyPress): boolean {
   return command !== undefined;
 }
 
-/** Listens for shortcuts on the whole window until the effect scope ends. A modal dialog keeps its keys. */
+/**
+ * Listens for shortcuts on the whole window until the effect scope ends. Shortcuts are off while a modal dialog is
+ * open.
+ */
 export function listenForShortcuts(): void {
   const onKeydown = (event: KeyboardEvent) => {
     if (event.defaultPrevented || event.isComposing) return;

@@ -33,7 +33,10 @@ function partsOf(shortcut: string): readonly string[] {
   return shortcut.endsWith('++') ? [...shortcut.slice(0, -2).split('+'), '+'] : shortcut.split('+');
 }
 
-/** Plus needs Shift on some keyboards, and is then known by what the key is without it. On a Mac, Option changes the character of a letter key, so letters are recognised by position there. */
+/**
+ * Plus needs Shift on some keyboards, so the unshifted `=` counts too. On a Mac, Option changes the character of a
+ * letter key, so letters are recognised by position there.
+ */
 function isKey(key: string, press: KeyPress, mac: boolean): boolean {
   if (mac && press.altKey && /^[a-z]$/i.test(key)) return press.code === `Key${key.toUpperCase()}`;
   if (key === '+') return press.key === '+' || press.key === '=';

@@ -14,5 +14,5 @@ export function connectionColour(id: string): string {
 /** The colour for a new connection: the first of those that the fewest marks have; `used` are their CSS colours. */
 export function leastUsedColour(used: readonly string[]): ConnectionColour {
   const uses = (name: ConnectionColour) => used.filter((each) => each === colourOf(name)).length;
-  return connectionColours.reduce((least, name) => (uses(name) < uses(least) ? name : least));
+  return connectionColours.reduce((min, name) => (uses(name) < uses(min) ? name : min));
 }

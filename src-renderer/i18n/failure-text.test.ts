@@ -1,7 +1,7 @@
 import { failures, type FailureValue } from '@shared/contract/base/failures';
 import type { HostAction } from '@shared/contract/base/reasons';
 import { expect, test } from 'vitest';
-import { LinkLost } from '../rpc/failure';
+import { TransportLost } from '../rpc/failure';
 import { texts } from './en/index';
 import { errorDetails, errorText, failureText } from './failure-text';
 
@@ -167,8 +167,8 @@ test('data with braces, bars or at signs is text like any other', () => {
   expect(failureText(failure).what).toContain('{x} | @:y');
 });
 
-test('a lost link and a bug have their words, and a bug its details', () => {
-  expect(errorText(new LinkLost()).what).toContain('connection to Quorate');
+test('a lost transport and a bug have their words, and a bug its details', () => {
+  expect(errorText(new TransportLost()).what).toContain('connection to Quorate');
   expect(errorText(new TypeError('x is undefined')).what).toContain('unexpected');
   expect(errorDetails(new TypeError('x is undefined'))).toContain('x is undefined');
 });

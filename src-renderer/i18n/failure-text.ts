@@ -2,7 +2,7 @@ import { toText } from '@shared/bytes';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionReason, HostAction } from '@shared/contract/base/reasons';
 import { mixedEndpoints } from '@shared/contract/members';
-import { failureOf, LinkLost } from '../rpc/failure';
+import { failureOf, TransportLost } from '../rpc/failure';
 import { namedOf } from './failure-words';
 import { compareMinors, minorOf } from '@shared/etcd/versions';
 import { inTurn } from './list';
@@ -26,11 +26,11 @@ function withCauses(failure: FailureValue): Named {
   return { ...namedOf(failure), because: inTurn(parts.map((part) => failureText(part).what)) };
 }
 
-/** The same for whatever was thrown: a lost link and a bug have their sentences too. */
+/** The same for whatever was thrown: a lost transport and a bug have their sentences too. */
 export function errorText(error: unknown): FailureText {
   const failure = failureOf(error);
   if (failure) return failureText(failure);
-  const kind = error instanceof LinkLost ? 'linkLost' : 'unexpected';
+  const kind = error instanceof TransportLost ? 'linkLost' : 'unexpected';
   return { what: t(`failures.${kind}.what`), next: t(`failures.${kind}.next`) };
 }
 

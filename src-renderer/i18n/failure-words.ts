@@ -5,7 +5,7 @@ import { permittedText } from './range-text';
 import { reasonText } from './reason-text';
 import { type Named, t, type TextKey } from './text';
 
-/** The data of a failure as it stands in a sentence: its codes are said in words. */
+/** A failure's data as placeholder values, with its codes translated to words. */
 export function namedOf(failure: FailureValue): Named {
   return { ...plain(failure.data), ...inWords(failure) };
 }

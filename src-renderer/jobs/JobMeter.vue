@@ -2,7 +2,7 @@
 import type { Job } from '@shared/contract/jobs';
 import { computed } from 'vue';
 import { t } from '../i18n/text';
-import { link } from '../rpc/engine';
+import { transportState } from '../rpc/engine';
 import UiProgress from '../ui/UiProgress.vue';
 import JobWait from './JobWait.vue';
 import { amountText, leftText, rateText, shareOf, stepText, titleOf } from './words';
@@ -21,7 +21,7 @@ const figures = computed(() =>
 </script>
 
 <template>
-  <p v-if="link === 'lost'" class="text-sm text-ink-muted">{{ t('jobs.notKnown') }}</p>
+  <p v-if="transportState === 'lost'" class="text-sm text-ink-muted">{{ t('jobs.notKnown') }}</p>
   <div v-else class="text-sm text-ink-muted">
     <UiProgress class="mb-1.5" :value="share" :max="1" :label="titleOf(job)" />
     <p class="flex justify-between gap-3">

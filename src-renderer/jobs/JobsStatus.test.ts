@@ -4,7 +4,7 @@ import { createPinia } from 'pinia';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { commands, runCommand } from '../actions/commands';
 import { bytesOf, jobOf } from './job.fixture';
-import { fakeEngine, fakeLink } from '../rpc/fake-engine.fixture';
+import { fakeEngine, fakeTransportState } from '../rpc/fake-engine.fixture';
 import { fakeLive } from '../rpc/fake-live.fixture';
 import JobsStatus from './JobsStatus.vue';
 
@@ -151,9 +151,9 @@ test('the palette opens the panel, too', async () => {
   expect(panel().textContent).toContain('Installing etcd 3.6.14');
 });
 
-test('a job is not shown as running while the link to the engine is lost', async () => {
+test('a job is not shown as running while the transport to the engine is lost', async () => {
   await show(jobOf({}));
-  fakeLink.value = 'lost';
+  fakeTransportState.value = 'lost';
   expect((await openPanel()).textContent).toContain('the job may have ended');
   expect(wrapper.get('button').text()).toBe('Jobs');
 });

@@ -3,7 +3,7 @@ import { CircleAlert, ListChecks } from '@lucide/vue';
 import { computed, onScopeDispose, ref, watch } from 'vue';
 import { t } from '../i18n/text';
 import { registerCommands } from '../actions/commands';
-import { link } from '../rpc/engine';
+import { transportState } from '../rpc/engine';
 import UiPopover from '../ui/overlays/UiPopover.vue';
 import UiProgressRing from '../ui/UiProgressRing.vue';
 import JobsPanel from './JobsPanel.vue';
@@ -15,7 +15,7 @@ const jobs = useJobs();
 const open = ref(false);
 
 /** While the link is lost, nobody knows what runs. */
-const isBusy = computed(() => jobs.running.length > 0 && link.value !== 'lost');
+const isBusy = computed(() => jobs.running.length > 0 && transportState.value !== 'lost');
 /** The mean of all running jobs; null when it is unknown for one of them. */
 const share = computed(() => {
   const shares = jobs.running.map(({ progress }) => shareOf(progress));

@@ -51,7 +51,7 @@ const active = defineModel<number | null>('active', { default: null });
 const emit = defineEmits<{ choose: [index: number]; type: [] }>();
 
 /** Rows that are copied at once, at most. */
-const MOST_COPIED = 10_000;
+const MAX_COPIED = 10_000;
 
 type Lines = ComponentPublicInstance & {
   readonly reveal: (index: number) => void;
@@ -78,7 +78,7 @@ async function copyRows(form: CopyForm, rows: readonly R[], wanted = rows.length
 
 async function copyRange(form: CopyForm, from: number, to: number): Promise<void> {
   try {
-    await copyRows(form, await list.read(from, Math.min(to, from + MOST_COPIED)), to - from);
+    await copyRows(form, await list.read(from, Math.min(to, from + MAX_COPIED)), to - from);
   } catch (error) {
     announceFailure(error);
   }

@@ -14,7 +14,7 @@ import type { MenuItem } from '../ui/overlays/menu';
 
 /** The columns of one list, as the user wants them. */
 export interface ListColumns<Id extends string> {
-  /** Those that the user wants to see, in order. */
+  /** The columns that the user wants to see, in order. */
   readonly wanted: ComputedRef<readonly Column<Id>[]>;
   readonly look: ComputedRef<ColumnsLook>;
   /** The user's order, else the list's own; null when the list has none. */

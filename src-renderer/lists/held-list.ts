@@ -4,7 +4,7 @@ import { type CopiedCell, exactOf } from './copies';
 import type { ListColumns } from './columns';
 import { sortedRows } from './sorted';
 
-/** A list for `ListView` whose rows the window has, all of them: sorted by the columns' order. */
+/** A list for `ListView` whose rows are all in the window, sorted by the chosen column. */
 export function useHeldList<R, Id extends string>(
   rows: () => readonly R[],
   { sort }: Pick<ListColumns<Id>, 'sort'>,

@@ -8,7 +8,7 @@ import { t } from '../i18n/text';
 import UiButton from '../ui/buttons/UiButton.vue';
 import UiBanner from '../ui/UiBanner.vue';
 
-/** Says that the local cluster on show is stopped, in place of what its endpoints do not answer, and starts it. */
+/** Says that the current local cluster is stopped, in place of what its endpoints do not answer, and starts it. */
 const { cluster } = defineProps<{ cluster: Cluster }>();
 const isLost = computed(() => !cluster.nodes.some(holdsData));
 </script>

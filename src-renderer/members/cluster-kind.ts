@@ -99,7 +99,7 @@ export interface ClusterKind {
   /** Actions on the whole cluster, at the end of the header. */
   readonly headerEnd: Component;
   /** What the details say about a member above its figures; its prop is `view`. */
-  readonly account: Component;
+  readonly explanation: Component;
   /** Shown at the right of the details' title; its prop is `view`. */
   readonly detailEnd?: Component;
   /** At the corner of a card of the ring; its props are `view`, `compact` (room for one button) and the model `menuOpen`. */

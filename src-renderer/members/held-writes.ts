@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { useUnderWay } from '../actions/under-way';
+import { usePendingActions } from '../actions/pending-actions';
 import { nameOf } from '../connection/choice';
 import { useConnection } from '../connection/current';
 import { engine } from '../rpc/engine';
@@ -12,7 +12,7 @@ import { askBeforeLeaving } from '../ui/form/unsaved';
 /** The writes of all connections that wait for a leader and were not sent yet. */
 export const useHeldWrites = defineStore('heldWrites', () => {
   const connection = useConnection();
-  const { busy, run } = useUnderWay();
+  const { busy, run } = usePendingActions();
   const feed = useLive((signal) => engine.members.held({}, { signal }));
   const all = computed(() => (feed.stale.value ? [] : (feed.state.value ?? [])));
   const ownCount = computed(

@@ -1,6 +1,6 @@
 import type { MembersState } from '@shared/contract/members';
 import { defineStore } from 'pinia';
-import { useUnderWay } from '../actions/under-way';
+import { usePendingActions } from '../actions/pending-actions';
 import { engine } from '../rpc/engine';
 import { useLiveOf } from '../rpc/live';
 import { computed } from 'vue';
@@ -9,7 +9,7 @@ import { type Divergence, nextDivergence } from './over-time/divergence';
 
 /** The latest status of each member of the connection and their health, live; nothing while the engine does not tell it. */
 export const useMembers = defineStore('members', () => {
-  const { run } = useUnderWay();
+  const { run } = usePendingActions();
   const connection = useConnection();
   const feed = useLiveOf(
     () => connection.ref,

@@ -6,7 +6,7 @@ import { onScopeDispose, watch } from 'vue';
 import { useConnection } from '../connection/current';
 import { onConnectionSaved } from '../connection/saved';
 import { failureOf } from '../rpc/failure';
-import { readAgainWhenLinked } from '../rpc/read-again';
+import { readAgainOnReconnect } from '../rpc/read-again';
 import { useMembers } from './members';
 
 const OF_OUTAGE: ReadonlySet<FailureCode> = new Set([
@@ -20,12 +20,12 @@ const OF_OUTAGE: ReadonlySet<FailureCode> = new Set([
 const BLIND_EVERY_MS = 5000;
 
 /**
- * Repeats a read that failed in an outage, as soon as the cluster on show has a leader or the link to the engine is back.
+ * Repeats a read that failed in an outage, as soon as the current cluster has a leader or the transport to the engine is back.
  * When a local cluster starts or a connection is saved, any failed read is repeated. Until the effect scope ends. Not for actions, which the user repeats.
  */
 export function readAgainAfterOutage(error: () => unknown, read: () => unknown): void {
   const [connection, members] = [useConnection(), useMembers()];
-  readAgainWhenLinked(error, read);
+  readAgainOnReconnect(error, read);
   onConnectionSaved(() => {
     if (error() !== null) void read();
   });

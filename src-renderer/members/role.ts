@@ -13,7 +13,7 @@ export function endpointHintOf(
   return role === 'leader' && endpoints === 1 ? 'leaderOnlyEndpoint' : role;
 }
 
-/** What a member with this role does, in a cluster of so many members: the part of the key below `members.roleHint`. */
+/** What a member with this role does, in a cluster of this many members: the part of the key below `members.roleHint`. */
 export function roleHintOf(role: NodeRole, members: number): NodeRole | 'leaderAlone' {
   return role === 'leader' && members === 1 ? 'leaderAlone' : role;
 }

@@ -7,8 +7,8 @@ import { placePartsOf, showPlaceParts } from './place-parts';
 import { openArea, shownArea } from './shown-area';
 
 /**
- * Keeps the address at the place of the window: a reload returns to it, Back and Forward lead along the places that were
- * shown, and an address can be sent. Until the effect scope ends.
+ * Keeps the URL in sync with the window's place until the effect scope ends, so that reload, Back, Forward and shared
+ * URLs work.
  */
 export function followAddress(): void {
   const areas = useAreas().flatMap(({ id, view }) => (view ? [id] : []));
@@ -19,7 +19,7 @@ export function followAddress(): void {
     parts: placePartsOf(shownArea.value)?.now() ?? {},
   }));
 
-  /** Whether a change comes from the address, so that it is no step of its own. */
+  /** Whether the change came from the URL, in which case it adds no history entry. */
   let isArrival = true;
   /** The address as it was last read or written. The browser reports another one only a moment after it has changed. */
   let seen = location.hash;
@@ -35,7 +35,10 @@ export function followAddress(): void {
     void nextTick(() => tell(false));
   }
 
-  /** Writes where the window is; not until the connections are known: the address may name the one that will be shown. */
+  /**
+   * Writes the place to the URL. Waits until the connections are known, because the URL may name one that is not loaded
+   * yet.
+   */
   function tell(isStep: boolean): void {
     if (!connection.ready || location.hash !== seen) return;
     const address = addressOf(place.value);
@@ -58,7 +61,7 @@ export function followAddress(): void {
   onScopeDispose(() => window.removeEventListener('hashchange', arrive));
 }
 
-/** Whether Back is to lead from `to` to `from`. */
+/** Whether the move from `from` to `to` gets a history entry. */
 function leadsBack(from: Place, to: Place): boolean {
   if (from.area !== to.area || !isSameConnection(from.connection, to.connection)) return true;
   const steps = placePartsOf(to.area)?.steps ?? [];

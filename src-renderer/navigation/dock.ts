@@ -7,7 +7,7 @@ export type PanelId = AreaName;
 /** Heights in px: the minimum, and the height the dock opens with. */
 export const MIN_HEIGHT = 120;
 export const DEFAULT_HEIGHT = 240;
-/** What the area above always keeps. */
+/** The minimum height of the area above the dock. */
 export const KEPT_ABOVE = 220;
 
 export interface DockState {
@@ -69,7 +69,7 @@ function makeDock(): DockState {
 
 let dock: DockState | null = null;
 
-/** The window's only dock. Its size and whether it is open survive the window. */
+/** The window's only dock. Its height and open state are saved in localStorage. */
 export function useDock(): DockState {
   dock ??= makeDock();
   return dock;

@@ -4,21 +4,21 @@ import { onScopeDispose, shallowReactive } from 'vue';
 
 type Texts = Readonly<Record<string, string>>;
 
-/** What an area adds to the place of its window, as texts by name. */
+/** The URL parameters that an area adds to the window's place. */
 export interface PlaceParts {
-  /** On the connection that is shown. */
+  /** The current parameters, for the connection that is shown. */
   readonly now: () => Texts;
-  /** The names of those that Back leads back to; others, such as a text that is being typed, only follow. */
+  /** The parameters whose change adds a history entry. Others, such as text being typed, replace the current entry. */
   readonly steps: readonly string[];
-  /** Shows them on a connection that may be shown a little later. What cannot be read changes nothing. */
+  /** Applies the parameters for a connection, which may not be shown yet. Ignores invalid ones. */
   readonly show: (parts: Texts, on: ConnectionRef) => void;
 }
 
 const provided = shallowReactive(new Map<AreaName, PlaceParts>());
-/** What is to be shown as soon as the area is there. */
+/** Parameters that wait for their area to be mounted. */
 const awaited = new Map<AreaName, Parameters<PlaceParts['show']>>();
 
-/** Adds what an area says of its place, until the effect scope ends. */
+/** Registers an area's URL parameters, until the effect scope ends. */
 export function providePlaceParts(area: AreaName, parts: PlaceParts): void {
   provided.set(area, parts);
   const wanted = awaited.get(area);
@@ -27,7 +27,7 @@ export function providePlaceParts(area: AreaName, parts: PlaceParts): void {
   onScopeDispose(() => provided.delete(area), true);
 }
 
-/** What an area adds; undefined when it adds nothing. */
+/** An area's URL parameters; undefined when it has none. */
 export function placePartsOf(area: AreaName): PlaceParts | undefined {
   return provided.get(area);
 }

@@ -2,8 +2,8 @@ import type { AreaName } from '@shared/contract/contract';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 
 /**
- * Where a window is: its area, its connection, and what the area says of itself, such as its open key. As a text it
- * is the part of the address behind "#", so that it survives a reload and can be sent to somebody.
+ * Where a window is: its area, its connection, and the area's parameters, such as the open key. It is stored in the URL
+ * fragment, so that it survives a reload and can be shared.
  */
 export interface Place {
   readonly area: AreaName;
@@ -12,7 +12,7 @@ export interface Place {
   readonly parts: Readonly<Record<string, string>>;
 }
 
-/** The part of an address that leads to a place, beginning with "#". */
+/** The URL fragment for a place, beginning with "#". */
 export function addressOf({ area, connection, parts }: Place): string {
   const query = new URLSearchParams();
   if (connection)
@@ -22,19 +22,21 @@ export function addressOf({ area, connection, parts }: Place): string {
   return `#/${area}${text === '' ? '' : `?${text}`}`;
 }
 
-/** Any web page can open an address, and a huge part would block the window. The longest key has fewer characters. */
-const LONGEST_PART = 20_000;
-/** Thousands of parts would block it, too. No area needs this many. */
-const MOST_PARTS = 32;
+/**
+ * The length limit of a parameter; a huge one would freeze the window. The longest key that can be opened is shorter.
+ */
+const MAX_PART_LENGTH = 20_000;
+/** The most parameters that are read. No area needs this many. */
+const MAX_PARTS = 32;
 
-/** The place that an address leads to, among `areas`; null when it leads to none. Parts that are too long or too many are left out. */
+/** Parses a URL fragment; null when it names none of `areas`. Drops parameters beyond the limits. */
 export function placeAt(hash: string, areas: readonly AreaName[]): Place | null {
   const [, name, query = ''] = /^#\/([a-z]+)(?:\?(.*))?$/s.exec(hash) ?? [];
   const area = areas.find((each) => each === name);
   if (!area) return null;
   const { local, remote, ...parts } = Object.fromEntries(
-    [...new URLSearchParams(query.split('&', MOST_PARTS).join('&'))].filter(
-      ([, text]) => text.length <= LONGEST_PART,
+    [...new URLSearchParams(query.split('&', MAX_PARTS).join('&'))].filter(
+      ([, text]) => text.length <= MAX_PART_LENGTH,
     ),
   );
   return { area, connection: connectionOf(local, remote), parts };

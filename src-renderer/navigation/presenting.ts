@@ -2,7 +2,7 @@ import { KEY_ITEM } from '@shared/session-key';
 import { readonly, ref, watch } from 'vue';
 import { openArea, shownArea } from './shown-area';
 
-/** Whether the window was opened by the audience's link. It then only presents; the engine refuses all else. */
+/** Whether the window was opened by the audience URL. It then only presents; the engine refuses all else. */
 export const isAudience = sessionStorage.getItem(KEY_ITEM) !== null;
 
 const presenting = ref(isAudience);
@@ -13,7 +13,7 @@ watch(shownArea, (area) => {
 /** Whether the cluster fills the window in large type, for an audience. */
 export const isPresenting = readonly(presenting);
 
-/** Whether a drill has the stage. Buttons that would get in its way are left out then. */
+/** Whether a drill is being presented. Buttons that would interfere with it are hidden. */
 export const isScripted = ref(false);
 
 /** Also takes the whole screen, where the browser allows that. */

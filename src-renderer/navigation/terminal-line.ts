@@ -1,6 +1,7 @@
 /**
- * Bytes of a line that no terminal cuts. While a shell starts or is busy, and always in `sh`, the system collects the line and drops
- * what exceeds 1,024 bytes (macOS) or 4,095 (Linux). A command then loses its closing quote, and the next one has its key as code.
+ * The longest line that is safe to type into a terminal. While a shell starts or is busy, and always in `sh`, the
+ * system buffers the line and drops everything past 1,024 bytes (macOS) or 4,095 (Linux). A command that is cut loses
+ * its closing quote, and the shell would then run the next command's key as code.
  */
 export const MAX_LINE_BYTES = 800;
 

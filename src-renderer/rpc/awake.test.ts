@@ -1,13 +1,13 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { afterAwake } from './awake';
+import { setAwakeTimeout } from './awake';
 
 afterEach(() => void vi.useRealTimers());
 
 it('acts after its time, once, unless it is cancelled', () => {
   vi.useFakeTimers();
   const [act, cancelled] = [vi.fn(), vi.fn()];
-  afterAwake(5000, act);
-  afterAwake(5000, cancelled)();
+  setAwakeTimeout(5000, act);
+  setAwakeTimeout(5000, cancelled)();
   vi.advanceTimersByTime(4999);
   expect(act).not.toHaveBeenCalled();
   vi.advanceTimersByTime(60_000);
@@ -17,7 +17,7 @@ it('acts after its time, once, unless it is cancelled', () => {
 
 it('does not count the time in which the page was frozen', async () => {
   const act = vi.fn();
-  const cancel = afterAwake(100, act);
+  const cancel = setAwakeTimeout(100, act);
   const until = performance.now() + 200;
   while (performance.now() < until);
   await new Promise((resolve) => setTimeout(resolve));

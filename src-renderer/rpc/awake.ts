@@ -1,12 +1,12 @@
 const STEPS = 10;
 
 /**
- * Calls `act` after `ms` in which this page ran; returns how to cancel that. While a page is frozen or its computer sleeps, the
- * answers that it gets wait unread, so that time says nothing about the other side.
+ * Like `setTimeout`, but counts only the time in which the page runs; returns a function that cancels it. A frozen page
+ * or a sleeping computer reads no answers, so that time must not count against the engine.
  */
-export function afterAwake(ms: number, act: () => void): () => void {
+export function setAwakeTimeout(ms: number, act: () => void): () => void {
   let left = STEPS;
-  // However long the page was frozen, that is one step.
+  // A freeze of any length counts as one step.
   const timer = setInterval(() => {
     if (--left > 0) return;
     clearInterval(timer);

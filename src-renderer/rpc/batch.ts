@@ -13,8 +13,8 @@ const waiting = new Map<object, () => void>();
 let cancel: (() => void) | null = null;
 
 /**
- * Calls `show` together with what else arrives just now, and not before the last changes are on the screen: browsers handle
- * every message that waits before they draw. Of several calls for one `source`, only the last is made.
+ * Batches `show` with other updates that arrive at about the same time. It waits until the previous batch is on screen,
+ * because browsers handle all queued messages before they draw. Only the last call for each `source` runs.
  */
 export function batchUpdate(source: object, show: () => void): void {
   waiting.set(source, show);
@@ -43,13 +43,13 @@ export function useFrameLater<T>(source: () => T): Readonly<ShallowRef<T>> {
 }
 
 /** A browser dialog or a sleeping machine can also delay a frame, for any length of time. Milliseconds. */
-const LONGEST_REST_MS = 2000;
+const MAX_REST_MS = 2000;
 
 /** Waits until the last changes are on the screen, and then as long again, up to 2 s, to leave time for input. */
 export function restAfterDrawing(): Promise<void> {
   const start = performance.now();
   return new Promise((resolve) =>
-    afterFrame(() => afterMs(Math.min(performance.now() - start, LONGEST_REST_MS), resolve)),
+    afterFrame(() => afterMs(Math.min(performance.now() - start, MAX_REST_MS), resolve)),
   );
 }
 

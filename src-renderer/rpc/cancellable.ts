@@ -1,6 +1,6 @@
 import { shallowReactive } from 'vue';
 
-/** Calls that are under way, each with an ID by which the user can cancel it. Several may share an ID. */
+/** Tracks running calls by ID, so that the user can cancel them. Several may share an ID. */
 export function cancellableCalls() {
   const underWay = shallowReactive(new Map<AbortController, string>());
   const callsOf = (id: string) => [...underWay.keys()].filter((abort) => underWay.get(abort) === id);

@@ -1,8 +1,8 @@
 import type { AppInfo } from '@shared/contract/app';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Connection } from './connection';
+import { EngineConnection } from './connection';
 import { engineNow } from './engine-clock';
-import { LinkLost } from './failure';
+import { TransportLost } from './failure';
 import type { Transport } from './session';
 
 const info: AppInfo = {
@@ -28,7 +28,7 @@ function testEngine() {
     trouble: 'unreachable' as 'unreachable' | 'unauthorized',
     transports,
     connect: (): Promise<Transport> => {
-      if (!engine.reachable) return Promise.reject(new LinkLost(engine.trouble));
+      if (!engine.reachable) return Promise.reject(new TransportLost(engine.trouble));
       let close: () => void = () => undefined;
       const state = { close: () => close(), closed: false };
       transports.push(state);
@@ -53,12 +53,12 @@ function forever(): Promise<never> {
 
 const options = { context: {} };
 let engine: ReturnType<typeof testEngine>;
-let connection: Connection;
+let connection: EngineConnection;
 
 beforeEach(() => {
   vi.useFakeTimers();
   engine = testEngine();
-  connection = new Connection(engine.connect);
+  connection = new EngineConnection(engine.connect);
 });
 afterEach(() => {
   connection.dispose();
@@ -75,7 +75,7 @@ it('fails what is in flight when the transport closes, and connects again', asyn
   await connection.opened();
   engine.answers = false;
   const call = connection.call(['clusters', 'start'], {}, options);
-  const failed = expect(call).rejects.toThrow(LinkLost);
+  const failed = expect(call).rejects.toThrow(TransportLost);
   engine.transports[0]?.close();
   await failed;
   await vi.advanceTimersByTimeAsync(0);
@@ -92,7 +92,7 @@ it('fails what is in flight when the transport closes, and connects again', asyn
 it('drops a transport that hangs, within eight seconds', async () => {
   await connection.opened();
   engine.answers = false;
-  const failed = expect(connection.call(['clusters', 'start'], {}, options)).rejects.toThrow(LinkLost);
+  const failed = expect(connection.call(['clusters', 'start'], {}, options)).rejects.toThrow(TransportLost);
   await vi.advanceTimersByTimeAsync(7999);
   expect(connection.state.value).toBe('open');
   await vi.advanceTimersByTimeAsync(1);
@@ -100,16 +100,16 @@ it('drops a transport that hangs, within eight seconds', async () => {
   expect([connection.state.value, engine.transports[0]?.closed]).toEqual(['lost', true]);
 });
 
-it('refuses calls at once while the link is lost instead of queueing them', async () => {
+it('refuses calls at once while the transport is lost instead of queueing them', async () => {
   engine.reachable = false;
   await connection.settled();
-  await expect(connection.call(['clusters', 'start'], {}, options)).rejects.toThrow(LinkLost);
+  await expect(connection.call(['clusters', 'start'], {}, options)).rejects.toThrow(TransportLost);
 });
 
 it('retries more and more slowly, down to every two seconds', async () => {
   engine.reachable = false;
   const tries = vi.spyOn(engine, 'connect');
-  connection = new Connection(() => engine.connect());
+  connection = new EngineConnection(() => engine.connect());
   connection.start();
   await vi.advanceTimersByTimeAsync(100 + 200 + 400 + 800 + 1600);
   expect(tries).toHaveBeenCalledTimes(6);
@@ -124,7 +124,7 @@ it('reports an expired address, which waiting cannot fix', async () => {
   expect([connection.state.value, connection.trouble.value]).toEqual(['lost', 'unauthorized']);
 });
 
-it('stops waiting for the link when the caller cancels', async () => {
+it('stops waiting for the transport when the caller cancels', async () => {
   engine.reachable = false;
   const abort = new AbortController();
   const waiting = expect(connection.opened(abort.signal)).rejects.toThrow('enough');

@@ -2,12 +2,12 @@ import type { ClientContext, ClientLink, ClientOptions } from '@orpc/client';
 import { hello, type AppInfo } from '@shared/contract/app';
 import * as v from 'valibot';
 import { readonly, ref, shallowReadonly, shallowRef, watch } from 'vue';
-import { afterAwake } from './awake';
+import { setAwakeTimeout } from './awake';
 import { setEngineClock } from './engine-clock';
-import { LinkLost, type LinkTrouble } from './failure';
+import { TransportLost, type TransportTrouble } from './failure';
 import { Session, type Transport } from './session';
 
-export type LinkState = 'connecting' | 'open' | 'lost';
+export type TransportState = 'connecting' | 'open' | 'lost';
 
 /** How often to ping the engine, and how long it may take to answer. Milliseconds. */
 const BEAT_EVERY_MS = 3000;
@@ -16,14 +16,14 @@ const FIRST_RETRY_MS = 100;
 const LAST_RETRY_MS = 2000;
 
 /**
- * The link to the engine, kept up while the page lives. It connects at the first call, notices a transport
- * that closed or hangs, and reconnects. Calls made before the first connection wait for it. Calls made while
- * the link is lost fail with `LinkLost`, because an action should not happen by surprise later.
+ * The connection to the engine, kept open while the page lives. It connects at the first call, and reconnects when its
+ * transport closes or hangs. Calls made before the first connection wait for it. Calls made while it is down fail with
+ * `TransportLost`, so that an action never runs unexpectedly later.
  */
-export class Connection implements ClientLink<ClientContext> {
+export class EngineConnection implements ClientLink<ClientContext> {
   readonly #connect: () => Promise<Transport>;
-  readonly #state = ref<LinkState>('connecting');
-  readonly #trouble = ref<LinkTrouble | null>(null);
+  readonly #state = ref<TransportState>('connecting');
+  readonly #trouble = ref<TransportTrouble | null>(null);
   readonly #isSlow = ref(false);
   readonly #info = shallowRef<AppInfo | null>(null);
   #session: Session | null = null;
@@ -31,13 +31,13 @@ export class Connection implements ClientLink<ClientContext> {
   #started = false;
   #disposed = false;
 
-  /** `connect` opens a transport or fails; `LinkLost` says why. */
+  /** `connect` opens a transport or fails; `TransportLost` says why. */
   constructor(connect: () => Promise<Transport>) {
     this.#connect = connect;
   }
 
   readonly state = readonly(this.#state);
-  /** Why the link is lost; null while it is up. */
+  /** Why the transport is lost; null while it is up. */
   readonly trouble = readonly(this.#trouble);
   /** Whether a ping is late behind other messages, so that all states are late, too. It lasts until a ping is on time. */
   readonly isSlow = readonly(this.#isSlow);
@@ -51,11 +51,11 @@ export class Connection implements ClientLink<ClientContext> {
   ): Promise<unknown> {
     this.start();
     if (this.#state.value === 'connecting') await this.settled(options.signal);
-    if (this.#session === null) throw new LinkLost(this.#trouble.value ?? 'unreachable');
+    if (this.#session === null) throw new TransportLost(this.#trouble.value ?? 'unreachable');
     return this.#session.call(path, input, options);
   }
 
-  /** Waits until the link is open, through any number of failed attempts. Rejects only with `signal`'s reason. */
+  /** Waits until the transport is open, through any number of failed attempts. Rejects only with `signal`'s reason. */
   opened(signal?: AbortSignal): Promise<void> {
     this.start();
     return this.#until((state) => state === 'open', signal);
@@ -73,7 +73,7 @@ export class Connection implements ClientLink<ClientContext> {
     void this.#run();
   }
 
-  /** Connects again at once if the link is lost, instead of waiting for the next attempt. */
+  /** Connects again at once if the transport is lost, instead of waiting for the next attempt. */
   retry(): void {
     this.#hurry();
   }
@@ -96,7 +96,7 @@ export class Connection implements ClientLink<ClientContext> {
         await this.#beat(session);
         this.#trouble.value = 'unreachable';
       } catch (error) {
-        this.#trouble.value = error instanceof LinkLost ? error.trouble : 'unreachable';
+        this.#trouble.value = error instanceof TransportLost ? error.trouble : 'unreachable';
       }
       this.#session = null;
       this.#state.value = 'lost';
@@ -115,10 +115,10 @@ export class Connection implements ClientLink<ClientContext> {
     let isLate = false;
     const late = () => {
       isLate = this.#isSlow.value = true;
-      if (isQueued()) cancel = afterAwake(BEAT_LIMIT_MS, late);
+      if (isQueued()) cancel = setAwakeTimeout(BEAT_LIMIT_MS, late);
       else session.end();
     };
-    let cancel = afterAwake(BEAT_LIMIT_MS, late);
+    let cancel = setAwakeTimeout(BEAT_LIMIT_MS, late);
     try {
       const sentAt = performance.now();
       const { now, ...info } = v.parse(
@@ -136,7 +136,7 @@ export class Connection implements ClientLink<ClientContext> {
     }
   }
 
-  #until(condition: (state: LinkState) => boolean, signal?: AbortSignal): Promise<void> {
+  #until(condition: (state: TransportState) => boolean, signal?: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       const stop = watch(
         this.#state,

@@ -7,6 +7,6 @@ export function engineNow(): number {
 
 /** Corrects the estimate after a call that took `tookMs`, during which the engine's clock read `told`. It moves only as far as it must. */
 export function setEngineClock(told: number, tookMs: number): void {
-  const least = told - Date.now();
-  aheadMs = Math.min(Math.max(aheadMs, least), least + Math.ceil(tookMs) + 1);
+  const min = told - Date.now();
+  aheadMs = Math.min(Math.max(aheadMs, min), min + Math.ceil(tookMs) + 1);
 }

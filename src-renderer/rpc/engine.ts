@@ -1,33 +1,35 @@
 import { createORPCClient } from '@orpc/client';
 import type { ContractRouterClient } from '@orpc/contract';
 import type { contract } from '@shared/contract/contract';
-import { Connection } from './connection';
+import { EngineConnection } from './connection';
 import { connect } from './transport';
 import type { Sender } from './wire';
 
 export type Engine = ContractRouterClient<typeof contract, Sender['context']>;
 
-/** The page's only connection. Areas use `engine` and `link` below. */
-export const connection = new Connection(connect);
+/** The page's only connection. Areas use `engine` and `transportState` below. */
+export const connection = new EngineConnection(connect);
 
 /**
  * The engine, by its contract: `await engine.local.create(input, { signal })`. The object stays the same
- * across reconnects. A call throws a failure that `failureOf` understands, `LinkLost` when the link broke, or
+ * across reconnects. A call throws a failure that `failureOf` understands, `TransportLost` when the transport broke, or
  * an error with a bug's detail.
  */
 export const engine: Engine = createORPCClient(connection);
 
-/** Whether the engine answers. The window shows `lost` to the user; the link repairs itself when it can. */
-export const link = connection.state;
+/** Whether the engine answers. The window shows `lost` to the user; the page reconnects by itself when it can. */
+export const transportState = connection.state;
 
-/** Why the link is lost. `unauthorized` cannot repair itself: the user must open the page at its new address. */
-export const linkTrouble = connection.trouble;
+/**
+ * Why the transport is lost. Reconnecting does not fix `unauthorized`: the user must open the page at its new address.
+ */
+export const transportTrouble = connection.trouble;
 
-/** Whether the link is so slow that the window is seconds behind the engine. */
-export const isLinkSlow = connection.isSlow;
+/** Whether the transport is so slow that the window is seconds behind the engine. */
+export const isTransportSlow = connection.isSlow;
 
-/** Connects again at once while the link is lost. */
-export const retryLink = (): void => connection.retry();
+/** Connects again at once while the transport is lost. */
+export const retryTransport = (): void => connection.retry();
 
 /** The engine that answers (host, version, data folder); null before the first answer. */
 export const engineInfo = connection.info;

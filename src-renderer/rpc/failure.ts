@@ -2,21 +2,21 @@ import { ORPCError } from '@orpc/client';
 import { failureValue, type FailureValue } from '@shared/contract/base/failures';
 import * as v from 'valibot';
 
-/** Why the link to the engine is down: nothing answers, or the address this page was opened with has expired. */
-export type LinkTrouble = 'unreachable' | 'unauthorized';
+/** Why the transport to the engine is down: nothing answers, or the address this page was opened with has expired. */
+export type TransportTrouble = 'unreachable' | 'unauthorized';
 
-/** The link to the engine broke before the call ended, so the outcome of the call is unknown. */
-export class LinkLost extends Error {
-  override readonly name = 'LinkLost';
+/** The transport to the engine broke before the call ended, so the outcome of the call is unknown. */
+export class TransportLost extends Error {
+  override readonly name = 'TransportLost';
 
-  constructor(readonly trouble: LinkTrouble = 'unreachable') {
+  constructor(readonly trouble: TransportTrouble = 'unreachable') {
     super('The connection to the engine was lost.');
   }
 }
 
 /**
  * Returns the expected failure in a thrown value, or in one that is already data. Returns null for a bug, a
- * lost link (`LinkLost`) or a cancelled call.
+ * lost transport (`TransportLost`) or a cancelled call.
  */
 export function failureOf(error: unknown): FailureValue | null {
   const parsed = v.safeParse(failureValue, error instanceof ORPCError ? error.toJSON() : error);

@@ -3,7 +3,7 @@ import type { AppInfo } from '@shared/contract/app';
 import { contract } from '@shared/contract/contract';
 import { afterEach, beforeEach, expect, type Mock, vi } from 'vitest';
 import { ref, shallowRef } from 'vue';
-import type { Connection, LinkState } from './connection';
+import type { EngineConnection, TransportState } from './connection';
 import type * as realModule from './engine';
 import type { Engine } from './engine';
 
@@ -54,8 +54,8 @@ export const anySender = { context: { sender: expect.any(String) as unknown } };
 /** What the test says about the engine's host; null at the start of each test. */
 export const fakeInfo = shallowRef<AppInfo | null>(null);
 
-/** The link to the engine; open at the start of each test. */
-export const fakeLink = ref<LinkState>('open');
+/** The transport to the engine; open at the start of each test. */
+export const fakeTransportState = ref<TransportState>('open');
 
 /** A desktop host that supports everything. */
 export const sampleInfo: AppInfo = {
@@ -70,16 +70,16 @@ export const sampleInfo: AppInfo = {
   engine: 'e1',
 };
 
-/** Replaces `rpc/engine`: an open link to the fake engine. */
+/** Replaces `rpc/engine`: an open transport to the fake engine. */
 export const engineModule: Omit<typeof realModule, 'connection'> & {
-  connection: Pick<Connection, 'opened'>;
+  connection: Pick<EngineConnection, 'opened'>;
 } = {
   engine: fakeEngine,
   engineInfo: fakeInfo,
-  link: fakeLink,
-  retryLink: () => undefined,
-  linkTrouble: ref(null),
-  isLinkSlow: ref(false),
+  transportState: fakeTransportState,
+  retryTransport: () => undefined,
+  transportTrouble: ref(null),
+  isTransportSlow: ref(false),
   connection: { opened: () => Promise.resolve() },
 };
 
@@ -96,7 +96,7 @@ answerAlways(fakeEngine.keys.contents.store, () => Promise.resolve('other'));
 beforeEach(() => {
   for (const spy of spies) spy.mockReset();
   fakeInfo.value = null;
-  fakeLink.value = 'open';
+  fakeTransportState.value = 'open';
 });
 
 afterEach(() => {

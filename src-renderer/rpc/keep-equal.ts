@@ -1,6 +1,6 @@
 /**
- * `now` with every part that is equal to the same part of `before` taken from there, so that what depends on such a
- * part sees no change and is not drawn again. Compares plain objects and arrays by their content, all else by identity.
+ * Structural sharing: returns `now`, but reuses each part of `before` that is equal, so that components which depend on
+ * that part do not render again. Compares plain objects and arrays by content, and everything else by identity.
  */
 export function keepEqual<T>(before: unknown, now: T): T;
 export function keepEqual(before: unknown, now: unknown): unknown {

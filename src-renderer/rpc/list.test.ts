@@ -186,7 +186,7 @@ it('peeking at a row does not request it', async () => {
   expect(takeAsked()).toEqual([]);
 });
 
-it('a change is shown together with its rows, which are those in sight', async () => {
+it('a change is shown together with its rows, which are those in view', async () => {
   const { list, streams, takeAsked } = open();
   await flushPromises();
   streams[0]?.signal(1000);
@@ -223,7 +223,7 @@ it('a list that sticks to its end has its new last rows at once, in one call for
   }
 });
 
-it('the rows around those in sight come when the list rests', async () => {
+it('the rows around those in view come when the list rests', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const { list, streams, takeAsked } = open();

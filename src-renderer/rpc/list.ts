@@ -1,7 +1,7 @@
 import { type ListSignal, MAX_ROWS } from '@shared/contract/base/procedures';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { computed, onScopeDispose, type Ref, shallowRef, watch } from 'vue';
-import { Heading, type Range } from './heading';
+import { ScrollPrefetch, type Range } from './scroll-prefetch';
 import { useLiveOf } from './live';
 
 /** A list area of the contract, as the client sees it. */
@@ -14,7 +14,7 @@ export interface ListArea<Q, R> {
 }
 
 export interface ListWindow<R> {
-  /** The open list, for calls about it besides those of a window; null until the engine reports it. */
+  /** The ID of the open list, for other calls about it; null until the engine reports it. */
   readonly view: Readonly<Ref<string | null>>;
   readonly length: Readonly<Ref<number>>;
   /** Rows dropped from the engine's bounded buffer before row 0. */
@@ -33,7 +33,7 @@ export interface ListWindow<R> {
    * dropped some of them meanwhile. Rejects when the engine does not answer.
    */
   read(from: number, to: number): Promise<readonly R[]>;
-  /** Whether the link or the list's stream is down, so the rows may be out of date. */
+  /** Whether the transport or the list's stream is down, so the rows may be out of date. */
   readonly stale: Readonly<Ref<boolean>>;
   readonly failure: Readonly<Ref<FailureValue | null>>;
   readonly error: Readonly<Ref<unknown>>;
@@ -41,9 +41,15 @@ export interface ListWindow<R> {
 
 /** Rows fetched before and after the requested ones: about two screens. */
 const MARGIN = 100;
-/** Rows read once more before the next ones: a list that drops its oldest rows moves while it is read. */
+/**
+ * Each read overlaps the previous one by this many rows, because a list that drops its oldest rows shifts while it is
+ * read.
+ */
 const OVERLAP = 100;
-/** The rows around the shown ones are fetched when the list has not changed for so long; a flooded log changes every 500. Milliseconds. */
+/**
+ * The rows around the shown ones are fetched when the list has not changed for this long; a flooded log changes every
+ * 500. Milliseconds.
+ */
 const QUIET_MS = 750;
 
 /** The list as the window shows it: one version of it, and the loaded rows. */
@@ -58,8 +64,8 @@ interface Shown<R> extends ListSignal {
  * most `MAX_ROWS` rows here, however long the list is.
  *
  * A change is shown together with its rows, so a changing list has no blank rows. It costs one call for the rows that
- * are in sight, and no more until the list rests. `follows`: whether the list sticks to its end, so that other rows are
- * in sight after a change.
+ * are in view, and no more until the list rests. `follows`: whether the list sticks to its end, so that other rows are
+ * in view after a change.
  */
 export function useList<Q, R>(
   area: ListArea<Q, R>,
@@ -70,7 +76,7 @@ export function useList<Q, R>(
   const shown = shallowRef<Shown<R> | null>(null);
   const abort = new AbortController();
   let asked: Range = { from: 0, to: 0 };
-  const heading = new Heading();
+  const prefetch = new ScrollPrefetch();
   let scheduled = false;
   let fetching = false;
   let quiet: ReturnType<typeof setTimeout> | undefined;
@@ -85,7 +91,7 @@ export function useList<Q, R>(
     scheduled = true;
     queueMicrotask(() => {
       scheduled = false;
-      if (!follows()) heading.note(before, asked);
+      if (!follows()) prefetch.note(before, asked);
       void fetch(MARGIN);
     });
   }
@@ -98,7 +104,7 @@ export function useList<Q, R>(
     const [signal, wanted, before] = [live.state.value, asked, shown.value];
     if (fetching || !signal || abort.signal.aborted) return;
     const range = moved(wanted, before, latest(signal, before), follows());
-    if (before && holds(before, latest(signal, before), heading.needed(range) ?? around(range, needed))) {
+    if (before && holds(before, latest(signal, before), prefetch.needed(range) ?? around(range, needed))) {
       show(signal, before);
       return;
     }
@@ -106,14 +112,14 @@ export function useList<Q, R>(
     try {
       const { view } = signal;
       const answer = await area.rows(
-        { view, ...(heading.wanted(range) ?? around(range, margin)) },
+        { view, ...(prefetch.wanted(range) ?? around(range, margin)) },
         { signal: abort.signal },
       );
       const first = answer.from + answer.dropped;
       if (live.state.value?.view === view) show(signal, { ...answer, view, first });
       if (asked === wanted) asked = range;
     } catch {
-      // The view ended or the link broke. The stream reports that, and its next signal fetches again.
+      // The view ended or the transport broke. The stream reports that, and its next signal fetches again.
       if (shown.value?.view !== signal.view) show(signal, { ...signal, first: 0, rows: [] });
     } finally {
       fetching = false;
@@ -193,7 +199,7 @@ export function useList<Q, R>(
 function moved({ from, to }: Range, shown: ListSignal | null, now: ListSignal, follows: boolean): Range {
   if (shown?.view !== now.view) return { from, to };
   const by = follows && to >= shown.length ? now.length - shown.length : shown.dropped - now.dropped;
-  // A list whose end is in sight may have room for its new rows.
+  // A list whose end is in view may have room for its new rows.
   const added = !follows && to >= shown.length ? Math.min(Math.max(0, now.length - shown.length), MARGIN) : 0;
   return { from: Math.max(0, from + by), to: Math.max(0, to + by + added) };
 }

@@ -13,7 +13,7 @@ import {
 } from 'vue';
 import { batchUpdate, endBatch, pacedUpdates } from './batch';
 import { connection } from './engine';
-import { failureOf, LinkLost } from './failure';
+import { failureOf, TransportLost } from './failure';
 import { keepEqual } from './keep-equal';
 
 export interface LiveState<T> {
@@ -34,11 +34,11 @@ interface LiveOptions<T> {
   readonly batched?: boolean;
   /** For states that other clients can make slow to draw again and again: see `pacedUpdates`. */
   readonly paced?: boolean;
-  /** Whether a batched state is the outcome of its burst, so that it waits for no other. */
+  /** Whether a batched state is the last of its burst, so that it is shown without waiting for more. */
   readonly isOutcome?: (now: T, before: T) => boolean;
 }
 
-/** Wait before retrying a stream that failed for a reason other than the link. Milliseconds. */
+/** Wait before retrying a stream that failed for a reason other than the transport. Milliseconds. */
 const RETRY_MS = 1000;
 /** Opening a stream can make etcd send megabytes, so each bad answer in a row doubles that wait, up to this. Milliseconds. */
 const LAST_RETRY_MS = 30_000;
@@ -115,7 +115,7 @@ export function useLiveOf<K, T>(
 
 /**
  * Opens a stream, and reopens it whenever it ends, until `signal` aborts. Calls `broken` with the reason;
- * null means a lost link, which the window reports elsewhere.
+ * null means a lost transport, which the window reports elsewhere.
  */
 export async function followStream<T>(
   open: Open<T>,
@@ -135,8 +135,8 @@ export async function followStream<T>(
       on.broken(null);
     } catch (error) {
       if (isAborted(signal)) return;
-      on.broken(error instanceof LinkLost ? null : error);
-      if (error instanceof LinkLost) continue;
+      on.broken(error instanceof TransportLost ? null : error);
+      if (error instanceof TransportLost) continue;
       const code = failureOf(error)?.code;
       if (code === 'VIEW_ONLY') return;
       waitMs = code && mayHaveCost(code) ? Math.min(2 * waitMs, LAST_RETRY_MS) : RETRY_MS;

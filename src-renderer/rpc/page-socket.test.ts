@@ -1,7 +1,7 @@
 import { COUNTERSIGN_ITEM, greetingOf } from '@shared/session-key';
 import { announcementOf, MAX_MESSAGE_BYTES } from '@shared/socket';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Connection } from './connection';
+import { EngineConnection } from './connection';
 import { failureOf } from './failure';
 import { sampleInfo } from './fake-engine.fixture';
 import { connect } from './transport';
@@ -43,7 +43,7 @@ async function put(bytes: number) {
   return { call, closed };
 }
 
-it('a value too large for the link is refused before it is sent, and the link stays up', async () => {
+it('a value too large for the transport is refused before it is sent, and the transport stays up', async () => {
   const { call, closed } = await put(MAX_MESSAGE_BYTES * 0.75);
   const failure = await call;
   expect(failure).toMatchObject({ code: 'REQUEST_TOO_LARGE' });
@@ -65,9 +65,9 @@ describe('on a slow link', () => {
   }
 
   /** A connection whose first ping was answered, and no later one. */
-  async function opened(): Promise<Connection> {
+  async function opened(): Promise<EngineConnection> {
     vi.useFakeTimers();
-    const connection = new Connection(connect);
+    const connection = new EngineConnection(connect);
     onTestFinished(() => {
       connection.dispose();
       vi.useRealTimers();
@@ -79,12 +79,12 @@ describe('on a slow link', () => {
     return connection;
   }
 
-  async function stateAfter(connection: Connection, seconds: number) {
+  async function stateAfter(connection: EngineConnection, seconds: number) {
     await vi.advanceTimersByTimeAsync(seconds * 1000);
     return connection.state.value;
   }
 
-  it('a link that brings nothing is lost within eight seconds', async () => {
+  it('a transport that brings nothing is lost within eight seconds', async () => {
     expect(await stateAfter(await opened(), 8)).toBe('lost');
   });
 
@@ -94,7 +94,7 @@ describe('on a slow link', () => {
     expect([await stateAfter(connection, 60), await stateAfter(connection, 10)]).toEqual(['open', 'lost']);
   });
 
-  it('the link counts as slow from a late ping until one is on time', async () => {
+  it('the transport counts as slow from a late ping until one is on time', async () => {
     const connection = await opened();
     hear(announcementOf(600_000));
     const seen = [connection.isSlow.value];

@@ -5,13 +5,13 @@ import { announcedIn, MAX_MESSAGE_BYTES, travelMs } from '@shared/socket';
 const SHORT_MS = 4000;
 
 /**
- * A WebSocket that sends nothing so large that the other side would close the link. The call that tried fails
+ * A WebSocket that refuses to send a message over the size limit, which would make the engine close it. That call fails
  * with REQUEST_TOO_LARGE, and all others continue.
  */
 export class PageSocket extends WebSocket {
   /** Bytes since the last ping. */
   #sent = 0;
-  /** When the message after the last one arrives at the latest, if it is on its way. */
+  /** The latest time at which the next message should arrive, if one is on its way. */
   #nextBy = 0;
 
   constructor(...options: ConstructorParameters<typeof WebSocket>) {

@@ -1,26 +1,26 @@
 import { expect, test, vi } from 'vitest';
 import { effectScope, nextTick } from 'vue';
-import { LinkLost } from './failure';
-import { fakeLink } from './fake-engine.fixture';
-import { readAgainWhenLinked } from './read-again';
+import { TransportLost } from './failure';
+import { fakeTransportState } from './fake-engine.fixture';
+import { readAgainOnReconnect } from './read-again';
 
 vi.mock('./engine', async () => (await import('./fake-engine.fixture')).engineModule);
 
-test('a read that failed with the link is repeated when the link is back, and no other', async () => {
-  let error: unknown = new LinkLost();
+test('a read that failed with the transport is repeated when the transport is back, and no other', async () => {
+  let error: unknown = new TransportLost();
   const read = vi.fn();
   const scope = effectScope();
-  scope.run(() => readAgainWhenLinked(() => error, read));
-  fakeLink.value = 'lost';
+  scope.run(() => readAgainOnReconnect(() => error, read));
+  fakeTransportState.value = 'lost';
   await nextTick();
   expect(read).not.toHaveBeenCalled();
-  fakeLink.value = 'open';
+  fakeTransportState.value = 'open';
   await nextTick();
   expect(read).toHaveBeenCalledTimes(1);
   error = new Error('something else');
-  fakeLink.value = 'lost';
+  fakeTransportState.value = 'lost';
   await nextTick();
-  fakeLink.value = 'open';
+  fakeTransportState.value = 'open';
   await nextTick();
   expect(read).toHaveBeenCalledTimes(1);
   scope.stop();

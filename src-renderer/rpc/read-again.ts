@@ -1,13 +1,13 @@
 import { watch } from 'vue';
-import { link } from './engine';
-import { LinkLost } from './failure';
+import { transportState } from './engine';
+import { TransportLost } from './failure';
 
 /**
- * Reads again as soon as the link to the engine is back, if the last read failed because the link was lost. Until the
- * effect scope ends. Not for actions, which the user repeats.
+ * Repeats a read after a reconnect if it failed with `TransportLost`, until the effect scope ends. Not for actions,
+ * which the user repeats.
  */
-export function readAgainWhenLinked(error: () => unknown, read: () => unknown): void {
-  watch(link, (state) => {
-    if (state === 'open' && error() instanceof LinkLost) void read();
+export function readAgainOnReconnect(error: () => unknown, read: () => unknown): void {
+  watch(transportState, (state) => {
+    if (state === 'open' && error() instanceof TransportLost) void read();
   });
 }

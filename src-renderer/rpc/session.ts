@@ -1,7 +1,7 @@
 import type { ClientContext, ClientLink, ClientOptions } from '@orpc/client';
-import { LinkLost } from './failure';
+import { TransportLost } from './failure';
 
-/** A channel to the engine: a MessagePort or a WebSocket. It carries calls until it is lost, and is never reused. */
+/** A MessagePort or a WebSocket to the engine. It carries calls until it is lost, and is never reused. */
 export interface Transport {
   readonly link: ClientLink<ClientContext>;
   /** Calls `listener` when the other side is known to be gone. */
@@ -15,7 +15,7 @@ export interface Transport {
 }
 
 /**
- * The calls over one transport. When it is lost, each call fails with `LinkLost` at once, whatever the
+ * The calls over one transport. When it is lost, each call fails with `TransportLost` at once, whatever the
  * transport does: a hung socket would keep the calls waiting.
  */
 export class Session {
@@ -58,7 +58,7 @@ export class Session {
     input: unknown,
     options: ClientOptions<ClientContext>,
   ): Promise<unknown> {
-    if (this.#lost) throw new LinkLost();
+    if (this.#lost) throw new TransportLost();
     const abort = new AbortController();
     const cancel = () => {
       // A cancellation cannot be sent on a lost transport and would fail there.
@@ -95,7 +95,7 @@ export class Session {
 
   #orLost<T>(promise: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
-      const give = () => reject(new LinkLost());
+      const give = () => reject(new TransportLost());
       if (this.#lost) {
         // Nobody waits for the result any more.
         promise.catch(() => undefined);

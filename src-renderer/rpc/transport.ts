@@ -7,7 +7,7 @@ import {
   keyProtocol,
   SOCKET_PROTOCOL,
 } from '@shared/session-key';
-import { LinkLost } from './failure';
+import { TransportLost } from './failure';
 import { PageSocket } from './page-socket';
 import type { Transport } from './session';
 import { linkOver } from './wire';
@@ -52,7 +52,7 @@ async function connectSocket(): Promise<Transport> {
   });
   if (!opened) {
     socket.close();
-    throw new LinkLost((await isUnauthorized(key)) ? 'unauthorized' : 'unreachable');
+    throw new TransportLost((await isUnauthorized(key)) ? 'unauthorized' : 'unreachable');
   }
   return {
     link: linkOver(socket, (message) => socket.send(message)),
@@ -62,7 +62,7 @@ async function connectSocket(): Promise<Transport> {
   };
 }
 
-/** Registers before the link does: the session must mark a call as lost before the link rejects it. */
+/** Must listen before oRPC's `RPCLink` does, so that the session marks a call as lost before oRPC rejects it. */
 function closeOf(target: EventTarget): Transport['onClose'] {
   const listeners: (() => void)[] = [];
   target.addEventListener('close', () => {

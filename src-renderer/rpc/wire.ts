@@ -9,7 +9,7 @@ interface NativeBytes {
   readonly fromBase64?: (text: string, options: { lastChunkHandling: 'strict' }) => Uint8Array;
 }
 
-/** The page's own base64 where it has one, else ours. */
+/** The browser's native base64 where available, else our own. */
 export function pageBase64(native: NativeBytes = Uint8Array as NativeBytes): Base64 {
   const { toBase64 } = native.prototype;
   if (!toBase64 || !native.fromBase64) return portableBase64;

@@ -2,7 +2,7 @@
 import { RotateCw } from '@lucide/vue';
 import { onErrorCaptured, shallowRef } from 'vue';
 import { t } from '../i18n/text';
-import { link } from '../rpc/engine';
+import { transportState } from '../rpc/engine';
 import UiButton from '../ui/buttons/UiButton.vue';
 import UiFailure from '../ui/UiFailure.vue';
 import { breaksView } from './breaks-view';
@@ -32,7 +32,7 @@ function reload(): void {
       <template #actions>
         <UiButton size="sm" @click="broken = null">{{ t('shell.broken.again') }}</UiButton>
         <!-- Without the engine, a reload loses the window, or loads the page of whoever has its address now. -->
-        <UiButton v-if="link !== 'lost'" size="sm" :icon="RotateCw" @click="reload">{{
+        <UiButton v-if="transportState !== 'lost'" size="sm" :icon="RotateCw" @click="reload">{{
           t('shell.broken.reload')
         }}</UiButton>
       </template>

@@ -9,7 +9,7 @@ import { shownArea } from '../navigation/shown-area';
 import { useSettings } from '../settings/settings';
 import UiButton from '../ui/buttons/UiButton.vue';
 import UiIconButton from '../ui/buttons/UiIconButton.vue';
-import { keepsRoom, type Scene, stepAfter, tipFor, tourCommands } from './tour';
+import { reservesSpace, type Scene, stepAfter, tipFor, tourCommands } from './tour';
 
 /** One quiet line that says what one could try next, until the tour is over or the user has enough of it. */
 const settings = useSettings();
@@ -44,7 +44,7 @@ async function doIt(): Promise<void> {
 
 <template>
   <aside
-    v-if="tip || keepsRoom(next, scene)"
+    v-if="tip || reservesSpace(next, scene)"
     :aria-label="t('shell.tour.label')"
     class="flex min-h-8 shrink-0 items-center gap-2 border-t border-line px-3 text-sm text-ink-muted [@media(max-height:520px)]:hidden"
     :class="tip ? '' : 'invisible'"

@@ -6,7 +6,7 @@ const command = (id: string, why: string | null = null): Command => ({
   id,
   title: id,
   run: () => undefined,
-  hindrance: () => why,
+  disabledReason: () => why,
 });
 const all = ['theme.toggle', 'keys.remove', 'keys.new', 'leases.grant', 'settings.open'].map((id) =>
   command(id, id === 'keys.remove' ? 'This connection is read-only.' : null),
@@ -23,7 +23,7 @@ it('what was chosen lately comes first, then what the shown area can do, and las
     'leases.grant',
     'keys.remove',
   ]);
-  expect(items.at(-1)?.hindrance).toBe('This connection is read-only.');
+  expect(items.at(-1)?.disabledReason).toBe('This connection is read-only.');
 });
 
 it('the Cluster area begins with what can be done to the cluster, not with its table', () => {

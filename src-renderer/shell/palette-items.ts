@@ -4,7 +4,7 @@ import type { PaletteItem } from '../ui/overlays/palette';
 
 const STORED = 'quorate.recentCommands';
 /** Commands that are remembered. */
-const MOST_RECENT = 5;
+const MAX_RECENT = 5;
 
 /** The commands that the user chose lately, the latest first. */
 export function recentCommands(): readonly string[] {
@@ -14,12 +14,12 @@ export function recentCommands(): readonly string[] {
 /** Remembers that the user chose a command. */
 export function remember(id: string): void {
   const others = recentCommands().filter((each) => each !== id);
-  localStorage.setItem(STORED, [id, ...others].slice(0, MOST_RECENT).join(' '));
+  localStorage.setItem(STORED, [id, ...others].slice(0, MAX_RECENT).join(' '));
 }
 
 /** Areas whose commands are registered by several parts, by the start of their IDs; what matters most there comes first. */
 const parts: Readonly<Record<string, readonly string[]>> = { members: ['local', 'node', 'members'] };
-const MOST_PARTS = 10;
+const MAX_PARTS = 10;
 
 /**
  * The entries of the palette: what was chosen lately comes first, then what can be done in the area that is shown, then
@@ -29,17 +29,17 @@ export function paletteItems(
   commands: readonly Command[],
   { area, recent }: { readonly area: string; readonly recent: readonly string[] },
 ): readonly PaletteItem[] {
-  const items = commands.map(({ id, title, group, shortcut, searchOnly, hindrance }): PaletteItem => {
-    const why = hindrance?.() ?? null;
+  const items = commands.map(({ id, title, group, shortcut, searchOnly, disabledReason }): PaletteItem => {
+    const why = disabledReason?.() ?? null;
     const keys = shortcut === undefined ? undefined : shortcutText(shortcut);
-    return { id, title, group, shortcut: keys, searchOnly, hindrance: why };
+    return { id, title, group, shortcut: keys, searchOnly, disabledReason: why };
   });
-  const rank = ({ id, hindrance }: PaletteItem) => {
-    if (hindrance) return MOST_RECENT + MOST_PARTS + 1;
+  const rank = ({ id, disabledReason }: PaletteItem) => {
+    if (disabledReason) return MAX_RECENT + MAX_PARTS + 1;
     const at = recent.indexOf(id);
     if (at >= 0) return at;
     const own = (parts[area] ?? [area]).indexOf(id.split('.', 1)[0] ?? '');
-    return MOST_RECENT + (own < 0 ? MOST_PARTS : own);
+    return MAX_RECENT + (own < 0 ? MAX_PARTS : own);
   };
   return items.sort((a, b) => rank(a) - rank(b));
 }

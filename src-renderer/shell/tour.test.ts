@@ -8,7 +8,7 @@ import {
   sampleStatus,
   up,
 } from '../members/sample';
-import { keepsRoom, type Scene, stepAfter, tipFor } from './tour';
+import { reservesSpace, type Scene, stepAfter, tipFor } from './tour';
 
 const whole: Scene = { cluster: sampleCluster(), members: fresh(), area: 'members', seen: new Set() };
 const broken: Scene = { ...whole, cluster: sampleCluster([killed, up, up]) };
@@ -71,7 +71,7 @@ it('nobody is told to put keys into a cluster that wants a user', () => {
 });
 
 it('the bar keeps its room during an election alone', () => {
-  expect(keepsRoom('start', { ...broken, members: { ...sampleMembers(), leader: null } })).toBe(true);
-  expect(keepsRoom('done', { ...broken, members: { ...sampleMembers(), leader: null } })).toBe(false);
-  expect(keepsRoom('start', broken)).toBe(false);
+  expect(reservesSpace('start', { ...broken, members: { ...sampleMembers(), leader: null } })).toBe(true);
+  expect(reservesSpace('done', { ...broken, members: { ...sampleMembers(), leader: null } })).toBe(false);
+  expect(reservesSpace('start', broken)).toBe(false);
 });

@@ -4,7 +4,9 @@ import { keepsStatus, type MembersState } from '@shared/contract/members';
 import type { TourStep } from '@shared/contract/settings';
 import { isAlive, isRunning } from '@shared/local/running';
 
-/** What the tour goes by: the local cluster that is shown, what its members say, and the area that is open. */
+/**
+ * The state that the tour depends on: the local cluster that is shown, what its members say, and the area that is open.
+ */
 export interface Scene {
   readonly cluster: Cluster | null;
   readonly members: MembersState | null;
@@ -64,7 +66,7 @@ export function tipFor(step: TourStep, { cluster, members, seen }: Scene): Tip |
     : null;
 }
 
-/** Whether the bar keeps its room without a tip, so that the ring stays in its place during an election. */
-export function keepsRoom(step: TourStep, { cluster, members }: Scene): boolean {
+/** Whether the bar keeps its height without a tip, so that the ring stays in its place during an election. */
+export function reservesSpace(step: TourStep, { cluster, members }: Scene): boolean {
   return step !== 'done' && cluster !== null && isRunning(cluster) && members !== null && !members.leader;
 }

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue';
 import { t } from '../i18n/text';
 import UiButton from './buttons/UiButton.vue';
 import { DiffView } from './editor/lazy';
-import { linesOf, MOST_LINES } from './editor/line-count';
+import { linesOf, MAX_LINES } from './editor/line-count';
 
 /**
  * A read-only diff of two texts: `inline` one above the other (for narrow places), `sides` side by side. Long
@@ -37,7 +37,7 @@ const lineCounts = computed(() => [before, after].map(linesOf));
 /** What is said in place of a diff. */
 const note = computed(() => {
   if (before === after) return t('ui.diff.same');
-  return Math.max(...lineCounts.value) > MOST_LINES ? t('ui.diff.tooLong') : null;
+  return Math.max(...lineCounts.value) > MAX_LINES ? t('ui.diff.tooLong') : null;
 });
 const foldable = computed(() => note.value === null && Math.min(...lineCounts.value) > WORTH_FOLDING);
 </script>

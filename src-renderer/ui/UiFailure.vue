@@ -3,7 +3,7 @@ import { Check, Copy } from '@lucide/vue';
 import { computed, ref, useSlots } from 'vue';
 import { errorDetails, errorText } from '../i18n/failure-text';
 import { t } from '../i18n/text';
-import { failureOf, LinkLost } from '../rpc/failure';
+import { failureOf, TransportLost } from '../rpc/failure';
 import { copyText } from './clipboard';
 import { remedyFor } from './remedy';
 import UiBanner from './UiBanner.vue';
@@ -26,7 +26,7 @@ const {
 }>();
 const slots = useSlots();
 const details = computed(() => errorDetails(error));
-const expected = computed(() => error instanceof LinkLost || failureOf(error) !== null);
+const expected = computed(() => error instanceof TransportLost || failureOf(error) !== null);
 const remedy = computed(() => remedyFor(failureOf(error)));
 // An earlier failure may have had a different cause, so it keeps its own text.
 const text = computed(() => (when === null ? remedy.value?.cause : undefined) ?? errorText(error));

@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type DecodedValue, type FormatName, SMALL_TEXT } from '@shared/contract/values';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { restAfterDrawing } from '../rpc/batch';
-import { engine, link } from '../rpc/engine';
+import { engine, transportState } from '../rpc/engine';
 import { onBindingsChange } from './bindings';
 import { isPlain } from './value-mode';
 
@@ -95,7 +95,7 @@ export function useDecoded<P extends Pair>(
   }
   onBindingsChange(() => connection, again);
   watch([source, route], again, { immediate: true, flush: 'sync' });
-  watch(link, (state) => {
+  watch(transportState, (state) => {
     if (state === 'open' && error.value) again();
   });
 

@@ -5,9 +5,9 @@ export type FormattedJson =
   { readonly ok: true; readonly text: string } | { readonly ok: false; readonly at: number };
 
 /** Deeper levels stay on one line; otherwise the indentation of a million brackets would fill the memory. */
-const DEEPEST = 100;
+const MAX_DEPTH = 100;
 /** Once a text has grown by so many bytes, its rest stays on one line: at that depth, each `1,` grows a hundredfold. */
-const MOST_ADDED = 8 * 2 ** 20;
+const MAX_ADDED = 8 * 2 ** 20;
 
 /** The characters of JSON as bytes. END is what is read past the end of a text; no JSON contains it. */
 const QUOTE = 0x22;
@@ -141,7 +141,7 @@ class Copy {
 
   newLine(until: number, depth: number): void {
     this.take(until);
-    if (depth > DEEPEST || this.#filled - until > MOST_ADDED) return;
+    if (depth > MAX_DEPTH || this.#filled - until > MAX_ADDED) return;
     this.#reserve(1 + 2 * depth);
     const bytes = this.#bytes;
     bytes[this.#filled++] = LINE_END;

@@ -39,7 +39,7 @@ const read = once((value) => {
   }
 });
 
-/** The text that a value is; null when it is none (see `isText`). */
+/** The value as text; null when it is not text (see `isText`). */
 export const textIn = once((value): string | null => {
   const found = read(value);
   return !found || (found.hasSigns && hasManySigns(found.text)) ? null : found.text;

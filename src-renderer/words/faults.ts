@@ -14,7 +14,7 @@ export function troubleText(trouble: LinkTrouble): string {
   const delay =
     jitterMs === 0
       ? formatMs(delayMs)
-      : t('local.faults.jitter', { least: formatMs(delayMs), most: formatMs(delayMs + jitterMs) });
+      : t('local.faults.jitter', { min: formatMs(delayMs), max: formatMs(delayMs + jitterMs) });
   const parts = [
     ...(delayMs + jitterMs > 0 ? [delay] : []),
     ...(bytesPerSecond === null ? [] : [t('local.faults.rate', { rate: formatBytes(bytesPerSecond) })]),

@@ -9,7 +9,7 @@ import { locale } from '../i18n/language';
 const figures = new Intl.NumberFormat(locale);
 /** With exactly one digit after the decimal separator. */
 const tenths = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
-/** With at most so many digits after it. */
+/** With at most this many digits after it. */
 const upTo = {
   1: new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }),
   2: new Intl.NumberFormat(locale, { maximumFractionDigits: 2 }),
@@ -119,7 +119,7 @@ export function formatClockMs(at: string | null): string {
 
 const collator = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
 
-/** Compares two texts for sorting: figures in them by their value, capitals and small letters alike. */
+/** Compares two texts for sorting: figures in them by their value, upper and lower case alike. */
 export function compareTexts(one: string, other: string): number {
   return collator.compare(one, other);
 }

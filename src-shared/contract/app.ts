@@ -9,7 +9,7 @@ const appInfo = v.object({
   /** Node's name of the system: linux, darwin, win32. */
   platform: v.string(),
   dataFolder: v.string(),
-  /** DATA_FOLDER_GONE when the data folder is not in its place any more, else null. */
+  /** DATA_FOLDER_GONE when the data folder was removed or replaced, else null. */
   folderProblem: v.nullable(failureValue),
   /** Whether the host can show a folder in the system's file manager. */
   canOpenFolders: v.boolean(),
@@ -33,8 +33,8 @@ export const app = {
   /** The local cluster that a window presents, which the audience's windows show, too. */
   stage: live(v.object({}), stage),
   present: procedure.input(stage).output(v.void()),
-  /** An address for those who may only watch; null where the host serves no browsers. */
-  audienceLink: procedure.output(v.nullable(v.string())),
+  /** The view-only URL for an audience; null when the host serves no browsers. */
+  audienceUrl: procedure.output(v.nullable(v.string())),
   /** Lets the user choose a file on the engine's machine; null when they cancel. UNSUPPORTED_HERE. */
   pickFile: procedure
     .input(v.object({ title: v.string() }))

@@ -35,8 +35,11 @@ export const endpointUrl = v.pipe(
 /** Maximum endpoints of a connection. */
 export const MAX_ENDPOINTS = 30;
 
-/** Bounds of `roundTripMs`, and what it is unless it is set: a satellite, or a VPN around the world. Milliseconds. */
-export const ROUND_TRIP_MS = { least: 100, most: 30_000, usual: 2000 } as const;
+/**
+ * The bounds and the default of `roundTripMs`. The default suits a satellite link, or a VPN around the world.
+ * Milliseconds.
+ */
+export const ROUND_TRIP_MS = { min: 100, max: 30_000, usual: 2000 } as const;
 
 const path = v.nullable(v.pipe(v.string(), v.minLength(1)));
 
@@ -68,7 +71,7 @@ const settings = {
    * up after five of them and a second.
    */
   roundTripMs: v.optional(
-    v.pipe(v.number(), v.integer(), v.minValue(ROUND_TRIP_MS.least), v.maxValue(ROUND_TRIP_MS.most)),
+    v.pipe(v.number(), v.integer(), v.minValue(ROUND_TRIP_MS.min), v.maxValue(ROUND_TRIP_MS.max)),
     ROUND_TRIP_MS.usual,
   ),
 };

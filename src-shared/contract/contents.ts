@@ -24,10 +24,10 @@ export const MAX_FIELDS = 6;
 const jsonField = v.pipe(v.string(), v.startsWith('.'), v.maxLength(MAX_FIELD));
 export const jsonFields = v.pipe(v.array(jsonField), v.maxLength(MAX_FIELDS));
 
-/** Keys that can be glanced at in one call: two screens of a list. */
-export const MAX_GLANCES = 64;
+/** The most keys that one call previews: two screens of a list. */
+export const MAX_PREVIEWS = 64;
 /** What a list shows of a key beside its name. Secrets are masked. */
-const keyGlance = v.object({
+const keyPreview = v.object({
   preview: valuePreview,
   /** The start of each field that was asked for and that the value has, by its path. Numbers are as they are written. */
   fields: v.record(v.string(), v.string()),
@@ -37,21 +37,24 @@ const keyGlance = v.object({
   /** In hex. */
   lease: v.nullable(v.string()),
 });
-export type KeyGlance = v.InferOutput<typeof keyGlance>;
-/** A key, and the mod revision at which it is known already. */
-const glancedKey = v.object({ key: bytes, known: v.nullable(decimal) });
-export type GlancedKey = v.InferOutput<typeof glancedKey>;
-const glancesAsked = v.object({
+export type KeyPreview = v.InferOutput<typeof keyPreview>;
+/** A key, and the mod revision of the preview that the caller already has. */
+const previewedKey = v.object({ key: bytes, known: v.nullable(decimal) });
+export type PreviewedKey = v.InferOutput<typeof previewedKey>;
+const previewsRequest = v.object({
   ...ofConnection,
-  keys: v.pipe(v.array(glancedKey), v.maxLength(MAX_GLANCES)),
+  keys: v.pipe(v.array(previewedKey), v.maxLength(MAX_PREVIEWS)),
   fields: jsonFields,
   /** How long one value may take over a link with a short round trip. Milliseconds. */
   withinMs: v.optional(count),
 });
-export type GlancesAsked = v.InferOutput<typeof glancesAsked>;
-/** null for a key that does not exist, `unchanged` for one that is as it is known, `slow` for one that takes too long or is too large. */
-const glanced = v.nullable(v.union([keyGlance, v.picklist(['unchanged', 'slow'])]));
-export type Glanced = v.InferOutput<typeof glanced>;
+export type PreviewsRequest = v.InferOutput<typeof previewsRequest>;
+/**
+ * Null for a key that does not exist, `unchanged` when the caller's preview is current, `slow` for a value that takes
+ * too long or is too large.
+ */
+const previewResult = v.nullable(v.union([keyPreview, v.picklist(['unchanged', 'slow'])]));
+export type PreviewResult = v.InferOutput<typeof previewResult>;
 
 /** The last four are those of a Kubernetes object; `object` is its name. */
 export const valueColumns = [
@@ -88,13 +91,13 @@ export const contentsJobs = {
   },
 } as const;
 
-/** What reads the values of many keys. None of it is recorded in the etcdctl log. */
+/** Procedures that read the values of many keys. None is recorded in the etcdctl log. */
 export const contents = {
   /**
-   * What a list shows of some keys. Costs a read of each with its whole value, unless it is unchanged. After a second it answers
-   * only for the first keys, at least one.
+   * The previews of some keys. Costs a read of each with its whole value, unless it is unchanged. After a second it
+   * answers only for the first keys, at least one.
    */
-  glance: procedure.input(glancesAsked).output(v.array(glanced)),
+  valuePreviews: procedure.input(previewsRequest).output(v.array(previewResult)),
   /** Recognises a store by a few of its values. What the user may not read counts as absent. */
   store: procedure.input(v.object(ofConnection)).output(storeKind),
   /** Made-up keys in the manner of well-known programs, with the IDs of their leases. Writes nothing. */

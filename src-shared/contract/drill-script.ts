@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import { clusterTuning, defaultTuning, MOST_NODES } from './local';
+import { clusterTuning, defaultTuning, MAX_NODES } from './local';
 import { pattern } from './playground';
 import { workloadPlan } from './workload';
 
 /* What a drill's YAML may say. docs/reference/drills.md explains each word. */
 
-const between = (least: number, most: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
-const text = (most: number) => v.pipe(v.string(), v.minLength(1), v.maxLength(most));
+const between = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const text = (max: number) => v.pipe(v.string(), v.minLength(1), v.maxLength(max));
 
-export const drillSize = between(3, MOST_NODES);
+export const drillSize = between(3, MAX_NODES);
 
 /** `minority` and `majority` have the leader among them; `same` are the nodes of the action before. */
 const target = v.picklist([
@@ -66,10 +66,10 @@ export const drillAction = v.pipe(
   v.partial(
     v.strictObject({
       ...v.entriesFromList(nodeVerbs, target),
-      /** Into so many groups. */
+      /** The number of groups. */
       split: between(2, 3),
       heal: v.picklist(['all']),
-      /** So many times. */
+      /** The number of writes. */
       write: between(1, 20_000),
       read: target,
       database: databaseTask,

@@ -7,7 +7,7 @@ import { count, duration } from './moments';
 import { verdict } from './workload';
 
 /** Characters of a drill's YAML, at most. */
-export const LONGEST_DRILL = 32_000;
+export const MAX_DRILL_LENGTH = 32_000;
 
 /** What is wrong in a drill's YAML. `from` and `to` count characters, `line` counts from 1; `detail` is the parser's text, or what is allowed. */
 const drillProblem = v.object({
@@ -48,7 +48,7 @@ const note = v.variant('kind', [
   /** What was done to the cluster as a whole. */
   v.object({ kind: v.literal('done'), task: v.picklist(['split', 'heal', 'write', ...databaseTasks]) }),
   v.object({ kind: v.literal('expected'), what: expectation, isMet: v.boolean() }),
-  /** Which kinds of read a node answered while so many nodes ran. */
+  /** Which kinds of read a node answered while this many nodes ran. */
   v.object({
     kind: v.literal('read'),
     node: v.string(),
@@ -80,7 +80,7 @@ const report = v.object({
 });
 export type DrillReport = v.InferOutput<typeof report>;
 
-/** A report in one word. That a drill did not go by its script is not etcd's fault. */
+/** A report in one word. A drill that departed from its script does not count against etcd. */
 export function summaryOf({
   outcome,
   promises: verdicts,
@@ -94,7 +94,7 @@ const drillRun = v.object({
   nodes: count,
   /** ISO 8601. */
   startedAt: v.string(),
-  /** The cluster that it made for itself, the name that it gave it, and its version of etcd; null until that is there. */
+  /** The drill's own cluster, its name and its etcd version; null until the cluster exists. */
   cluster: v.nullable(v.object({ id: v.string(), name: v.string(), etcd: v.string() })),
   steps: v.array(v.object({ title: v.string(), say: v.string(), notes: v.array(note) })),
   /** The index of the latest step that has begun. */
@@ -113,7 +113,7 @@ export type DrillRun = v.InferOutput<typeof drillRun>;
 export const reportFormats = ['md', 'json', 'html'] as const;
 export type ReportFormat = (typeof reportFormats)[number];
 
-const yaml = v.pipe(v.string(), v.maxLength(LONGEST_DRILL));
+const yaml = v.pipe(v.string(), v.maxLength(MAX_DRILL_LENGTH));
 const order = v.object({
   script: drillScript,
   nodes: drillSize,
@@ -125,7 +125,7 @@ const order = v.object({
 export type DrillOrder = v.InferOutput<typeof order>;
 
 export const drills = {
-  /** Those that are built in, then the user's own. */
+  /** The built-in drills, then the user's own. */
   list: live(v.object({}), v.array(listed)),
   read: procedure.input(v.object({ yaml })).output(reading),
   /** Saves a copy instead when the drill is built in, or no longer has the text `before`. */

@@ -15,8 +15,8 @@ export type CommandArea = v.InferOutput<typeof commandArea>;
  * option. `cut`: a value of more than 64 KiB was not kept; the line has its start. `keptNewer`: `etcdctl del` cannot keep
  * the keys that were created after a revision.
  */
-export const commandHindrance = v.picklist(['nul', 'chosenId', 'leadingDash', 'cut', 'keptNewer']);
-export type CommandHindrance = v.InferOutput<typeof commandHindrance>;
+export const commandCaveat = v.picklist(['nul', 'chosenId', 'leadingDash', 'cut', 'keptNewer']);
+export type CommandCaveat = v.InferOutput<typeof commandCaveat>;
 
 const seq = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -34,7 +34,7 @@ export const commandRow = v.object({
   /** Length of the whole line. */
   length: v.number(),
   /** null when a shell can run it; otherwise the line only shows what was done. */
-  hindrance: v.nullable(commandHindrance),
+  caveat: v.nullable(commandCaveat),
   /** How it failed; null when it succeeded. */
   failure: v.nullable(failureValue),
 });

@@ -169,7 +169,7 @@ export const jobs = {
   dismissEnded: procedure.output(v.void()),
 };
 
-/** A text that a copy shares with its repeats. Any other job has its own. */
+/** Identifies a job's work. A copy and its retries have the same text; every other job has a unique one. */
 export function workOf({ id, kind, about, source, connection }: Job): string {
   return kind === 'duplicateFolder' ? JSON.stringify([about.prefix, about.target, source, connection]) : id;
 }

@@ -15,8 +15,8 @@ const at = v.string();
 export const MAX_TTL = 9_000_000_000;
 /** Leases that are tracked, at most; of more, those with the lowest IDs. */
 export const MAX_LEASES = 100_000;
-/** Maximum leases in sight in one window. */
-export const MAX_SIGHT = 200;
+/** Maximum leases in view in one window. */
+export const MAX_VISIBLE = 200;
 
 /** The state of keeping a lease alive. */
 export const keepAliveState = v.variant('kind', [
@@ -45,7 +45,7 @@ export type AttachedKey = v.InferOutput<typeof attachedKey>;
 
 export const leaseRow = v.object({
   id: leaseId,
-  /** Its remaining time; null until etcd was asked. Of thousands, only those in sight are asked for. */
+  /** Its remaining time; null until etcd was asked. Of thousands, only those in view are asked for. */
   life: v.nullable(
     v.object({
       /** The granted TTL, in seconds. */
@@ -89,7 +89,7 @@ export const leasesQuery = v.object({
 });
 export type LeasesQuery = v.InferOutput<typeof leasesQuery>;
 
-/** A lease whose time ran out while it was in sight, and the keys that it had last. */
+/** A lease whose time ran out while it was in view, and the keys that it had last. */
 export const ranOutLease = v.object({ id: leaseId, at, keys: count, firstKey: v.nullable(attachedKey) });
 export type RanOutLease = v.InferOutput<typeof ranOutLease>;
 
@@ -140,17 +140,17 @@ export const leasesJobs = {
 /**
  * The leases of a connection. All windows share the data; etcd is not asked while nobody uses it. Leases are
  * listed every second (by any member, since etcd 3.3). The remaining time of a lease comes from the leader,
- * through any member: it is requested once, every second while the lease is in sight, and when it should end.
- * Thousands of leases are listed by the leader, which sorts them by their end; then only those in sight are requested.
+ * through any member: it is requested once, every second while the lease is in view, and when it should end.
+ * Thousands of leases are listed by the leader, which sorts them by their end; then only those in view are requested.
  */
 export const leases = {
   status: live(v.object({ connection: connectionRef }), leasesStatus),
   ...list(leasesQuery, leaseRow),
-  /** Declares which rows of a list are in sight: these are kept up to date. At most `MAX_SIGHT`. */
+  /** Declares which rows of a list are in view: these are kept up to date. At most `MAX_VISIBLE`. */
   look: procedure.input(v.object({ ...ofList, from: count, to: count })).output(v.void()),
   /** The current row of a lease in a list; null when it is not in it. */
   find: procedure.input(v.object({ ...ofList, id: leaseId })).output(v.nullable(v.object({ row: count }))),
-  /** One lease, updated like those in sight. */
+  /** One lease, updated like those in view. */
   lease: live(v.object(ofLease), leaseState),
   /** The keys attached to a lease, in etcd's order, kept up to date. */
   attached: list(attachedQuery, attachedKey),

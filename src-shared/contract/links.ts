@@ -14,7 +14,7 @@ export const linkTrouble = v.variant('kind', [
   v.object({
     kind: v.literal('slow'),
     delayMs: ms,
-    /** Each is late by up to so much more. */
+    /** The most random delay that is added to each message. */
     jitterMs: ms,
     /** null for no limit. */
     bytesPerSecond: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(100), v.maxValue(1e9))),
@@ -31,7 +31,7 @@ export const linkFault = v.variant('kind', [
     kind: v.literal('split'),
     groups: v.pipe(v.array(v.pipe(v.array(v.string()), v.minLength(1))), v.minLength(2)),
   }),
-  /** The way from one node to another, or both ways between them. */
+  /** One direction between two nodes, or both. */
   v.object({
     kind: v.literal('link'),
     from: v.string(),
@@ -48,7 +48,7 @@ export type LastingFault = v.InferOutput<typeof lastingFault>;
 
 const CUT: LinkTrouble = { kind: 'cut' };
 
-/** What a fault does to the way from one node to another; null for nothing. */
+/** What a fault does to the messages from one node to another; null for nothing. */
 export function troubleOf(fault: LinkFault, from: string, to: string): LinkTrouble | null {
   if (from === to) return null;
   switch (fault.kind) {
@@ -73,7 +73,7 @@ export function worstTrouble(faults: readonly LinkFault[], from: string, to: str
   return ofKind('cut') ?? ofKind('flap') ?? troubles[0] ?? null;
 }
 
-/** Whom each node reaches both ways, itself among them: these can follow it. */
+/** For each node, the nodes that it reaches in both directions, itself included. These can follow it. */
 export function reachedBy(
   faults: readonly LinkFault[],
   names: readonly string[],
@@ -95,9 +95,9 @@ function worstMs(faults: readonly LinkFault[], from: string, to: string): number
 }
 
 /**
- * How many of the nodes can follow one leader, since they reach it both ways, and how many reach each other all, so that any of
- * them can lead: Raft's messages do not go over third nodes. A link that flaps lets a node follow, but nobody can count on it.
- * The same holds for a link so slow that a vote may not be back within `electionMs`.
+ * How many nodes can follow one leader, because they reach it in both directions; and how many all reach each other, so
+ * that any of them can lead. Raft does not relay messages through third nodes. A link that flaps lets a node follow,
+ * but nobody can count on it. The same holds for a link so slow that a vote may not be back within `electionMs`.
  */
 export function reachOf(
   faults: readonly LinkFault[],

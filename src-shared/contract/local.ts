@@ -4,12 +4,12 @@ import { lastingFault, linkFault, strandedBy } from './links';
 import { DEFAULT_QUOTA } from './members';
 import { at, type ClusterNode, clusterNode, pid, voterNodes, withoutRemoved } from './nodes';
 
-/** Nodes of a cluster, at most: etcd advises seven. */
-export const MOST_NODES = 9;
-/** Characters of a cluster's name, at most. */
-export const MOST_NAME = 60;
-/** Extra flags of a cluster, at most; etcd 3.6 has about 90. */
-export const MOST_FLAGS = 100;
+/** The most nodes in a cluster; etcd advises seven. */
+export const MAX_NODES = 9;
+/** The longest name of a cluster, in characters. */
+export const MAX_NAME_LENGTH = 60;
+/** The most extra flags of a cluster; etcd 3.6 has about 90. */
+export const MAX_FLAGS = 100;
 
 /** `--name=value`. */
 export const extraFlag = v.pipe(v.string(), v.maxLength(4096));
@@ -30,7 +30,7 @@ export const clusterTuning = v.object({
     }),
   ),
   /** Additional flags, each as `--name=value`. */
-  extraFlags: v.pipe(v.array(extraFlag), v.maxLength(MOST_FLAGS)),
+  extraFlags: v.pipe(v.array(extraFlag), v.maxLength(MAX_FLAGS)),
 });
 export type ClusterTuning = v.InferOutput<typeof clusterTuning>;
 
@@ -121,13 +121,13 @@ export const clusterName = v.pipe(
   v.string(),
   v.trim(),
   v.minLength(1),
-  v.maxLength(MOST_NAME),
+  v.maxLength(MAX_NAME_LENGTH),
   v.regex(/^[^\p{Cc}/\\]+$/u),
 );
 
 export const createCluster = v.object({
   name: clusterName,
-  size: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MOST_NODES)),
+  size: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_NODES)),
   /** Path of an installed etcd; null for the preferred one. */
   etcdPath: v.nullable(v.string()),
   tuning: clusterTuning,
@@ -217,8 +217,8 @@ export const local = {
   /** The folders of a cluster that are links: deleting it leaves what they lead to. */
   linkedFolders: procedure.input(ofCluster).output(v.array(linkedFolder)),
   /**
-   * Stops a cluster and deletes its data. `typedName` must be its name. Of a folder that is a link, only the link is
-   * deleted.
+   * Stops a cluster and deletes its data. `typedName` must be its name. For a folder that is a symbolic link, deletes
+   * only the link.
    */
   remove: procedure.input(v.object({ cluster: v.string(), typedName: v.string() })).output(done),
   rename: procedure.input(v.object({ cluster: v.string(), name: clusterName })).output(done),
@@ -300,8 +300,8 @@ export const local = {
   /** Reads a snapshot file, or the database `member/snap/db` of a data folder that no etcd has open. */
   lookAtSnapshot: procedure.input(ofSnapshot).output(snapshotFile),
   /**
-   * Stops all nodes; then one begins a new cluster with the data of such a file, and the others join it. The data of before is
-   * kept in a folder beside it. Returns once they are members.
+   * Stops all nodes; then one begins a new cluster with the data of such a file, and the others join it. Each node's
+   * previous data is kept in a folder beside the new data. Returns once they are members.
    */
   restore: procedure.input(v.object({ ...ofSnapshot.entries, fingerprint: v.string() })).output(done),
   /** Closes the connections between two nodes once; etcd connects again. Refused as `disturb`. */

@@ -54,7 +54,10 @@ export const memberRow = v.object({
   roundTripMs: v.nullable(v.number()),
   /** When the status was read, ISO 8601; null for never. */
   at: v.nullable(v.string()),
-  /** Set once the member hides its status, until it tells it again. It may be far ahead of `status`, also after it has stopped. */
+  /**
+   * Set from when the member hides its status until it reports one again. It may be far ahead of `status`, also after
+   * it has stopped.
+   */
   hidStatus: v.optional(v.literal(true)),
   /** What a member reveals while it hides its status. */
   hidden: v.optional(
@@ -109,7 +112,7 @@ export function awaitsDowngrade({ version, downgrade }: MemberStatus): boolean {
 /** The member of an alarm when etcd cannot tell whose data is wrong, as when no majority agrees. Its text then has no ID. */
 export const NO_MEMBER = '0';
 
-/** The alarm that an error in a member's status tells of; null for another error. */
+/** The alarm that an error in a member's status reports; null for another error. */
 export function alarmIn(error: string): Alarm | null {
   const [, memberId = NO_MEMBER, kind] = ALARM.exec(error) ?? [];
   if (kind === undefined || BigInt(memberId) >= 2n ** 64n) return null;

@@ -1,14 +1,14 @@
 import * as v from 'valibot';
 import { linkFault } from './links';
-import { MOST_NODES } from './local';
+import { MAX_NODES } from './local';
 import { clientEvent, testimony } from './playground';
 import { workloadCheck } from './workload';
 
-/* What a timeline is made of. Recordings hold these as they are, so a change here needs a new format of their files. */
+/* The events of a timeline. Recordings store them unchanged, so a change here needs a new file format. */
 
 /** Microseconds since 1970. */
 export const micros = v.pipe(v.number(), v.minValue(0), v.maxValue(Number.MAX_SAFE_INTEGER));
-/** Microseconds; at most what lies between two times. */
+/** A duration in microseconds. */
 export const duration = v.pipe(
   v.number(),
   v.minValue(-Number.MAX_SAFE_INTEGER),
@@ -17,14 +17,14 @@ export const duration = v.pipe(
 export const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const term = v.pipe(v.string(), v.digits(), v.maxLength(20));
 
-/** Characters of a node's name, at most. */
-export const LONGEST_NAME = 100;
+/** The longest name of a node, in characters. */
+export const MAX_NAME_LENGTH = 100;
 /** The name of a node, or the ID of a member whose name is not known. */
-export const node = v.pipe(v.string(), v.maxLength(LONGEST_NAME));
+export const node = v.pipe(v.string(), v.maxLength(MAX_NAME_LENGTH));
 /** In place of a node, for what happens to the whole cluster. */
 export const CLUSTER = '';
 
-const names = v.pipe(v.array(node), v.maxLength(MOST_NODES));
+const names = v.pipe(v.array(node), v.maxLength(MAX_NODES));
 /** A fault that a local cluster can have. A recording may name anything, and the window writes each name out. */
 const fault = v.pipe(
   linkFault,
@@ -75,23 +75,23 @@ const happening = v.variant('kind', [
   v.object({ kind: v.literal('disconnects'), peer: node }),
   /** Its process starts. `quietSince`: the last line that it logged before; null when there is none. */
   v.object({ kind: v.literal('starts'), quietSince: v.nullable(micros) }),
-  /** Its process was told to stop, and does. */
+  /** Its process is shutting down on request. */
   v.object({ kind: v.literal('stops') }),
   v.object({ kind: v.literal('ends'), how: ending }),
   /** It is no longer a node of the cluster. A new node may get its name. */
   v.object({ kind: v.literal('removed') }),
   /** A remote connection leads to a cluster with another ID. */
   v.object({ kind: v.literal('other-cluster') }),
-  /** From here on nobody knows what it is. */
+  /** Its state is unknown from here on. */
   v.object({
     kind: v.literal('unseen'),
     why: v.picklist(['log-ends', 'no-answer', 'no-leader', 'not-asked']),
   }),
-  /** Messages pass both ways between it and so many of the `of` other nodes. `isCutOff`: they are no majority. */
+  /** Messages pass both ways between it and this many of the `of` other nodes. `isCutOff`: they are no majority. */
   v.object({ kind: v.literal('reaches'), others: count, of: count, isCutOff: v.boolean() }),
   v.object({ kind: v.literal('pauses') }),
   v.object({ kind: v.literal('resumes') }),
-  /** It is at least so many entries behind the leader; 0 when it has caught up. */
+  /** It is at least this many entries behind the leader; 0 when it has caught up. */
   v.object({ kind: v.literal('lags'), entries: count }),
   v.object({ kind: v.literal('fault'), fault, isOver: v.boolean() }),
   /** Faults that happen once: the app closes its connections to the peer, or damages its data. */
@@ -99,15 +99,15 @@ const happening = v.variant('kind', [
   v.object({ kind: v.literal('damaged'), how: v.picklist(['lose', 'useCopy', 'failDisk']) }),
   v.object({ kind: v.literal('load-starts') }),
   v.object({ kind: v.literal('load-ends'), check: v.nullable(workloadCheck) }),
-  /** Of a playground's clients. `term` is that of the leader whose election they saw. */
+  /** What a playground's clients saw. `term` is that of the leader whose election they saw. */
   v.object({ kind: v.literal('client'), event: clientEvent }),
   v.object({ kind: v.literal('testimony'), testimony, term }),
 ]);
 export type Happening = v.InferOutput<typeof happening>;
 
-/** Characters of a log line that a timeline keeps, at most. No line about Raft is longer. */
-export const LONGEST_TEXT = 2048;
-export const logText = v.pipe(v.string(), v.maxLength(LONGEST_TEXT));
+/** The longest log line that a timeline keeps, in characters. No line about Raft is longer. */
+export const MAX_TEXT_LENGTH = 2048;
+export const logText = v.pipe(v.string(), v.maxLength(MAX_TEXT_LENGTH));
 
 export const moment = v.object({
   /** etcd 3.4 tells only milliseconds. */
@@ -130,7 +130,7 @@ export const clientSample = v.object({
   at: micros,
   writes: operations,
   failed: operations,
-  /** Of the operations that were acknowledged; null for none. */
+  /** The latency of the acknowledged operations; null for none. */
   latency: v.nullable(v.object({ p50: duration, p99: duration })),
 });
 export type ClientSample = v.InferOutput<typeof clientSample>;

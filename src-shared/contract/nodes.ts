@@ -10,7 +10,7 @@ export const trouble = v.picklist([
   'data-refused',
   /** etcd maps its whole quota into memory, and the system refuses that much. */
   'memory-refused',
-  /** Its data lacks what it had promised the leader to keep: an older copy was put in its place. */
+  /** Its data lacks entries that it had acknowledged, because an older copy replaced it. */
   'data-older',
   /** The data folder of the running process was deleted or replaced. */
   'data-gone',
@@ -129,7 +129,7 @@ export const clusterNode = v.object({
   openToPages: v.nullable(v.literal('direct-links')),
   /** Whether it has a process, and its links to the other nodes go through the app. */
   isLinked: v.boolean(),
-  /** What it is to be once it has joined the others and caught up; null when it is that, or began with them. */
+  /** The role that it gets once it has joined and caught up; null when it has that role, or is a founding member. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
   /** It is still joining, and may not have all the data yet. */
   awaitsData: v.optional(v.literal(true)),

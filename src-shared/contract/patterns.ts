@@ -15,9 +15,9 @@ const hexId = v.pipe(v.string(), v.regex(/^[0-9a-f]{1,16}$/));
 /** Milliseconds since 1970. */
 const time = v.number();
 
-/** Characters of a prefix, at most. */
-export const LONGEST_PREFIX = 1000;
-const prefix = v.pipe(escaped, v.minLength(1), v.maxLength(LONGEST_PREFIX));
+/** The longest prefix, in characters. */
+export const MAX_PREFIX_LENGTH = 1000;
+const prefix = v.pipe(escaped, v.minLength(1), v.maxLength(MAX_PREFIX_LENGTH));
 
 /** Where a cluster uses a pattern. */
 export const site = v.object({ pattern, prefix });
@@ -98,8 +98,8 @@ const siteState = v.object({
 export type SiteState = v.InferOutput<typeof siteState>;
 
 /**
- * `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. Without `lease`, a key keeps its own.
- * A lease that has ended counts as null, which is none.
+ * `value` null deletes the key. `modRevision` is the one that the user saw; 0 for no key. Without `lease`, a key keeps
+ * its own. A lease that has ended counts as null, meaning no lease.
  */
 export const edit = v.object({
   name: escaped,
@@ -136,8 +136,8 @@ const configChange = v.object({
 });
 export type ConfigChange = v.InferOutput<typeof configChange>;
 
-/** Leases that `timeLeft` takes at once. */
-export const MOST_ASKED = 50;
+/** The most leases in one call of `timeLeft`. */
+export const MAX_ASKED = 50;
 
 export const patterns = {
   /**
@@ -151,7 +151,7 @@ export const patterns = {
   watch: live(v.object({ ...connection, site }), siteState),
   /** Asks the leader for each lease, in whole seconds. */
   timeLeft: procedure
-    .input(v.object({ ...connection, leases: v.pipe(v.array(hexId), v.maxLength(MOST_ASKED)) }))
+    .input(v.object({ ...connection, leases: v.pipe(v.array(hexId), v.maxLength(MAX_ASKED)) }))
     .output(
       v.array(v.union([v.object({ left: v.number(), ttl: v.number() }), v.picklist(['ended', 'unknown'])])),
     ),

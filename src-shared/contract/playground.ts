@@ -20,8 +20,8 @@ export const firstClients: Readonly<Record<Pattern, readonly ClientRole[]>> = {
 
 /** The keys of all playgrounds begin with this. */
 export const PLAYGROUND_PREFIX = 'quorate-playground/';
-/** Clients of one playground, at most: each is a process of about 70 MB when idle. */
-export const MOST_CLIENTS = 8;
+/** The most clients in one playground. Each is a process of about 70 MB when idle. */
+export const MAX_CLIENTS = 8;
 /** The TTL of a client's lease: longer than a failover, and short enough to wait for. Seconds. */
 export const CLIENT_TTL = 5;
 
@@ -45,7 +45,7 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const revision = v.pipe(v.string(), v.digits(), v.maxLength(20));
 const client = v.pipe(v.string(), v.maxLength(40));
 
-/** What a client believes about itself. etcd may know better. */
+/** A client's own view of its state, which may differ from etcd's. */
 const belief = v.object({
   /** `holding`: it has the lock or leads. `idle`: it has resigned. */
   phase: v.picklist(['connecting', 'registered', 'watching', 'waiting', 'holding', 'releasing', 'idle']),
@@ -124,7 +124,7 @@ export type ClientEvent = v.InferOutput<typeof clientEvent>;
 export const testimony = v.variant('pattern', [
   v.object({ pattern: v.literal('discovery'), answered: count, failed: count }),
   v.object({ pattern: v.literal('config'), watching: count, of: count }),
-  /** Of the client that led or held the lock. */
+  /** About the client that led or held the lock. */
   v.object({ pattern: v.picklist(['election', 'lock']), client, keptLease: v.boolean(), stalledMs: count }),
 ]);
 export type Testimony = v.InferOutput<typeof testimony>;

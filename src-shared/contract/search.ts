@@ -17,7 +17,7 @@ const completions = v.object({
 });
 export type Completions = v.InferOutput<typeof completions>;
 
-/** Characters of what is searched for. */
+/** The longest search text, in characters. */
 export const MAX_SOUGHT = 1000;
 export const searchModes = ['substring', 'prefix', 'glob', 'regex'] as const;
 export const searchTargets = ['keys', 'values', 'both'] as const;
@@ -46,10 +46,10 @@ export const searchQuery = v.object({
   /** Bytes of the stored value. */
   minSize: bound,
   maxSize: bound,
-  /** Of the last change. */
+  /** The revision of the key's last change. */
   minRevision: bound,
   maxRevision: bound,
-  /** Changed within so many minutes; see `since` of the state. */
+  /** Changed within this many minutes; see `since` of the state. */
   minutes: bound,
 });
 export type SearchQuery = v.InferOutput<typeof searchQuery>;
@@ -74,7 +74,7 @@ const snippet = v.object({ before: v.string(), match: v.string(), after: v.strin
 export type Snippet = v.InferOutput<typeof snippet>;
 
 const searchHit = v.object({
-  /** Of a key that is too long to be opened, a beginning that is too long as well. */
+  /** A very long key is cut, but stays too long to open, so that it is not mistaken for another key. */
   key: bytes,
   /** The bytes of the key that match. */
   inKey: v.nullable(v.object({ from: count, to: count })),

@@ -14,7 +14,7 @@ export const columnsLook = v.object({
 });
 export type ColumnsLook = v.InferOutput<typeof columnsLook>;
 
-/** What the tour proposes next to somebody who is new; `done` when it is over, or not wanted. */
+/** The next step of the tour for new users; `done` when it is over, or not wanted. */
 export const tourStep = v.picklist(['kill', 'start', 'put', 'watch', 'lease', 'done']);
 export type TourStep = v.InferOutput<typeof tourStep>;
 
@@ -23,7 +23,7 @@ export const INTERFACE_SIZES = [90, 100, 110, 125, 150] as const;
 
 export const settingsValues = v.object({
   theme: v.picklist(['system', 'light', 'dark']),
-  /** Of all that the window shows, in percent. */
+  /** The zoom of the whole window, in percent. */
   interfaceSize: v.picklist(INTERFACE_SIZES),
   /** Folder or file of the user's own etcd; null to search for one. */
   etcdPath: v.nullable(v.string()),

@@ -6,12 +6,12 @@ import { logLevel } from './logs';
 import { clientSample, count, duration, logText, micros, moment, node, period, term } from './moments';
 import { story } from './stories';
 
-/** Lanes of a timeline, at most. Members that were replaced have their own. */
-export const MOST_LANES = 32;
+/** The most lanes in a timeline. Members that were replaced have their own. */
+export const MAX_LANES = 32;
 /** The files of one import, together. Bytes. */
-export const MOST_IMPORTED = 128 * 2 ** 20;
+export const MAX_IMPORTED = 128 * 2 ** 20;
 
-/** What a node was for a while, the rarest first: where several share a pixel, the first of them is shown. */
+/** The states of a node, the rarest first. Where several share a pixel, the first is shown. */
 export const phases = [
   'down',
   'paused',
@@ -81,7 +81,7 @@ export const recordingHead = v.object({
     /** `skipped`: lines that are not etcd's JSON, or of no known node. `clusters`: how many cluster IDs they name. */
     v.object({
       kind: v.literal('logs'),
-      clocks: v.pipe(v.array(clock), v.maxLength(MOST_LANES)),
+      clocks: v.pipe(v.array(clock), v.maxLength(MAX_LANES)),
       skipped: count,
       clusters: count,
     }),

@@ -9,8 +9,8 @@ export const language = v.picklist(['text', 'json', 'yaml', 'xml', 'toml', 'prop
 export type Language = v.InferOutput<typeof language>;
 
 /**
- * What turns bytes into other bytes, or into a text. `protobuf` has no schema, `message` has the one that is bound to
- * the key, and `encrypted` is what a Kubernetes API server has encrypted.
+ * A format that decodes bytes to other bytes or to text. `protobuf` has no schema, `message` has the one that is bound
+ * to the key, and `encrypted` is what a Kubernetes API server has encrypted.
  */
 export const formatName = v.picklist([
   'kubernetes',
@@ -123,7 +123,7 @@ export type Checked = v.InferOutput<typeof checked>;
 
 const ofValue = { connection: connectionRef, key: bytes, value: bytes };
 
-/** What values are. No procedure asks the cluster. Each can fail with VALUE_TOO_COMPLEX. */
+/** Decodes, checks and encodes values. No procedure asks the cluster. Each can fail with VALUE_TOO_COMPLEX. */
 export const values = {
   schemas,
   /** Decodes a value by `steps`. With `further`, it goes on for as long as the format of the result is certain. `anySize` lifts `MAX_UNASKED`. */

@@ -53,7 +53,7 @@ export const alertRule = v.object({
   name: v.pipe(text, v.nonEmpty()),
   changes: v.pipe(v.array(keyChange), v.maxLength(keyChanges.length)),
   condition,
-  /** After it has fired, it only counts its matches for so long. */
+  /** For this long after it fires, it only counts matches. */
   quietSeconds: v.pipe(v.number(), v.minValue(1), v.maxValue(MAX_QUIET_SECONDS)),
   notifies: v.boolean(),
   sounds: v.boolean(),

@@ -5,24 +5,23 @@ import { clusterId } from './base/read-from';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
 
-const within = ({ least, most }: Limit) =>
-  v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(most));
+const within = ({ min, max }: Limit) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
 interface Limit {
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
-/** What each number of a plan may be. */
+/** The bounds of each number in a plan. */
 export const workloadLimits = {
-  perSecond: { least: 1, most: 2000 },
-  readPercent: { least: 0, most: 100 },
-  keys: { least: 1, most: 10_000 },
+  perSecond: { min: 1, max: 2000 },
+  readPercent: { min: 0, max: 100 },
+  keys: { min: 1, max: 10_000 },
   /** Room for the name that makes each value unique. */
-  valueBytes: { least: 32, most: 16_384 },
-  clients: { least: 1, most: 100 },
-  minutes: { least: 1, most: 60 },
-  seed: { least: 0, most: 2 ** 32 - 1 },
+  valueBytes: { min: 32, max: 16_384 },
+  clients: { min: 1, max: 100 },
+  minutes: { min: 1, max: 60 },
+  seed: { min: 0, max: 2 ** 32 - 1 },
 } as const satisfies Readonly<Record<string, Limit>>;
 
 /** The keys of every workload begin with this; the workload's ID and a slash follow. */
@@ -45,7 +44,7 @@ export type WorkloadPlan = v.InferOutput<typeof workloadPlan>;
 
 /** How long one step of the timeline is. Milliseconds. */
 export const STEP_MS = 250;
-/** So many steps are told, the present one included: the last minute. */
+/** The number of steps that are reported, including the current one: the last minute. */
 export const STEPS = 240;
 
 const latency = v.nullable(v.object({ p50Ms: v.number(), p99Ms: v.number() }));
@@ -61,13 +60,13 @@ export const workloadFigures = v.object({
   wholeLatency: latency,
   acknowledged: count,
   failed: count,
-  /** Those of the failed operations that are writes which may have happened all the same. */
+  /** The failed writes that may still have taken effect. */
   unknown: count,
   /** By code, most frequent first; `last` is the last one. */
   failures: v.array(v.object({ count, last: failureValue })),
   /** The revision of the last acknowledged write, decimal; null before the first. */
   revision: v.nullable(v.pipe(v.string(), v.digits())),
-  /** For how long nothing has been acknowledged although something was asked; 0 when nothing waits. */
+  /** How long operations have waited without any acknowledgement; 0 when none waits. */
   silentMs: v.number(),
   /** The longest such time since the start. */
   longestSilenceMs: v.number(),
@@ -100,7 +99,7 @@ export const workloadEnd = v.variant('kind', [
 ]);
 export type WorkloadEnd = v.InferOutput<typeof workloadEnd>;
 
-/** What became of one promise: how many things were checked, and how many of them were wrong. */
+/** The result for one guarantee: how many things were checked, and how many of them were wrong. */
 export const verdict = v.object({
   outcome: v.picklist(['held', 'broken', 'undecided']),
   checked: count,

@@ -5,9 +5,9 @@ export interface Minor {
 }
 
 /** The patch of each minor version from which an update to the next one is safe, by the next one. */
-const LEAST_BEFORE: Readonly<Record<string, string>> = { '3.6': '3.5.26', '3.7': '3.6.11' };
+const MIN_VERSION_BEFORE: Readonly<Record<string, string>> = { '3.6': '3.5.26', '3.7': '3.6.11' };
 
-/** `3.6.14`, `3.7.0-rc.0` or a distribution's `3.5.16+dfsg1`. Whoever prints more than this is no etcd. */
+/** `3.6.14`, `3.7.0-rc.0` or a distribution's `3.5.16+dfsg1`. A program that prints a longer version is not etcd. */
 const WHOLE = /^\d{1,4}\.\d{1,4}\.\d{1,4}(?!\d)[\w.+~-]{0,60}$/;
 const MINOR = /^(\d{1,4})\.(\d{1,4})(?!\d)/;
 
@@ -57,9 +57,9 @@ export function updateOf(written: string | null, version: string): Update {
   const first: string[] = [];
   for (let minor = from.minor; minor < to.minor; minor++) {
     const name = `${from.major}.${minor}`;
-    const least = LEAST_BEFORE[`${from.major}.${minor + 1}`];
-    if (minor > from.minor) first.push(least ?? name);
-    else if (least !== undefined && patchOf(written) < patchOf(least)) first.push(least);
+    const min = MIN_VERSION_BEFORE[`${from.major}.${minor + 1}`];
+    if (minor > from.minor) first.push(min ?? name);
+    else if (min !== undefined && patchOf(written) < patchOf(min)) first.push(min);
   }
   if (to.minor - from.minor > 1) return { kind: 'stepwise', first };
   return first.length > 0 ? { kind: 'advised', first } : { kind: 'free' };

@@ -13,16 +13,16 @@ export function isSetting(name: string): boolean {
 }
 
 /** As many as a configuration can have keys. */
-const MOST_PROPERTIES = 1000;
+const MAX_PROPERTIES = 1000;
 
 /** A list whose length is checked first, because checking the items of a megabyte takes seconds. */
-const atMost = <T extends v.GenericSchema>(most: number, item: T) =>
+const atMost = <T extends v.GenericSchema>(max: number, item: T) =>
   v.pipe(
-    v.custom<unknown>((list) => Array.isArray(list) && list.length <= most),
+    v.custom<unknown>((list) => Array.isArray(list) && list.length <= max),
     v.array(item),
   );
 
-const canary = v.object({ apps: atMost(100, v.string()), edits: atMost(MOST_PROPERTIES, edit) });
+const canary = v.object({ apps: atMost(100, v.string()), edits: atMost(MAX_PROPERTIES, edit) });
 export type Canary = v.InferOutput<typeof canary>;
 
 /** Reads the escaped value of `CANARY`; null when there is none, or it is something else. */
@@ -47,7 +47,7 @@ export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefi
     jsonOf(plainOf(schema)),
   );
   const properties = read.success ? read.output.properties : {};
-  const names = Object.keys(properties).slice(0, MOST_PROPERTIES);
+  const names = Object.keys(properties).slice(0, MAX_PROPERTIES);
   return new Map(
     names.map((name) => [name, v.parse(lenient(property), properties[name], { abortEarly: true })]),
   );

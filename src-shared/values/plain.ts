@@ -2,7 +2,7 @@
 export const CONTROLS = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f]/;
 
 /** A shorter word is not taken for base64 or a token unless the user asks. Characters. */
-export const SHORTEST_ENCODED = 16;
+export const MIN_ENCODED_LENGTH = 16;
 
 /** Whether a text is surely just that, so that nobody needs to wait for the table of formats. */
 export function isPlainText(text: string): boolean {
@@ -11,5 +11,5 @@ export function isPlainText(text: string): boolean {
 
 /** Whether a text without controls could be base64, a token, or what Kubernetes has encrypted. */
 export function mayBeEncoded(text: string): boolean {
-  return text.startsWith('k8s:enc:') || (text.length >= SHORTEST_ENCODED && !/[^\w+/=.\r\n-]/.test(text));
+  return text.startsWith('k8s:enc:') || (text.length >= MIN_ENCODED_LENGTH && !/[^\w+/=.\r\n-]/.test(text));
 }

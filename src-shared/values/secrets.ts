@@ -15,9 +15,9 @@ const REDIS_PASSWORD = /(\brediss?:\\?\/\\?\/)[^\s:/"]+@/g;
 /** The fields of a Kubernetes Secret that hold its data. kubectl keeps a copy of it in an annotation. */
 const SECRET_FIELDS = ['data', 'stringData', 'annotations'];
 /** With more entries or lines, a text is hidden whole: masking would take seconds, and make it several times as long. */
-const MOST_ENTRIES = 10_000;
+const MAX_ENTRIES = 10_000;
 /** The same for all lines of YAML, including those that masking drops. */
-const MOST_LINES = 100_000;
+const MAX_LINES = 100_000;
 const YAML_SECRET = /^\uFEFF?kind[ \t]*:\s+["']?Secret(List)?\b/m;
 
 /**
@@ -30,7 +30,7 @@ export function maskSecrets(text: string): string {
     .replace(URL_PASSWORD, `$1${MASK}@`)
     .replace(REDIS_PASSWORD, `$1${MASK}@`)
     .replace(QUERY_PASSWORD, `$1${MASK}`);
-  return masked.length - text.length > MOST_ENTRIES * MASK.length ? MASK : masked;
+  return masked.length - text.length > MAX_ENTRIES * MASK.length ? MASK : masked;
 }
 
 /** A Kubernetes Secret as it is stored in protobuf or CBOR, where each name follows its length. */
@@ -62,10 +62,10 @@ function maskYaml(text: string): string {
   /** The indentation of the field that is being masked, and that of its entries. */
   let open: { readonly field: number; entries?: number } | null = null;
   const kept: string[] = [];
-  const lines = text.split('\n', MOST_LINES + 1);
-  if (lines.length > MOST_LINES) return MASK;
+  const lines = text.split('\n', MAX_LINES + 1);
+  if (lines.length > MAX_LINES) return MASK;
   for (const line of lines) {
-    if (kept.length > MOST_ENTRIES) return MASK;
+    if (kept.length > MAX_ENTRIES) return MASK;
     const depth = line.search(/\S/);
     const colon = line.search(/:(\s|$)/);
     const masked = `${line.slice(0, colon + 1)} ${MASK}`;
@@ -83,10 +83,10 @@ function maskYaml(text: string): string {
 }
 
 /** More than etcd takes by default, so only a value that was inflated. Characters. */
-const LONGEST_PARSED = 2 * 2 ** 20;
-const DEEPEST = 600;
+const MAX_PARSED_LENGTH = 2 * 2 ** 20;
+const MAX_DEPTH = 600;
 /** Values, objects and lists. Masking 700,000 of them took 0.9 s. */
-const MOST_PARTS = 50_000;
+const MAX_PARTS = 50_000;
 
 type Fields = Record<string, unknown>;
 const hasFields = (part: unknown): part is Fields => part instanceof Object;
@@ -97,19 +97,19 @@ function secretsInJson(
   text: string,
 ): { readonly whole?: unknown; readonly secrets: readonly Fields[] } | null {
   if (!/"kind"\s*:\s*"Secret(List)?"/.test(text)) return { secrets: [] };
-  if (text.length > LONGEST_PARSED || text.split(/[[{,]/, MOST_PARTS).length === MOST_PARTS) return null;
+  if (text.length > MAX_PARSED_LENGTH || text.split(/[[{,]/, MAX_PARTS).length === MAX_PARTS) return null;
   const found: unknown[] = [];
   function visit(part: unknown, depth: number): boolean {
     if (!hasFields(part)) return true;
     if (part['kind'] === 'Secret') found.push(part);
     // Its items do not say their kind.
     if (part['kind'] === 'SecretList') found.push(part['items']);
-    return depth < DEEPEST && Object.values(part).every((each) => visit(each, depth + 1));
+    return depth < MAX_DEPTH && Object.values(part).every((each) => visit(each, depth + 1));
   }
   try {
     const whole: unknown = JSON.parse(text);
     const secrets = visit(whole, 0) ? found.flat() : null;
-    return secrets && secrets.length <= MOST_ENTRIES
+    return secrets && secrets.length <= MAX_ENTRIES
       ? { whole, secrets: [...new Set(secrets)].map(fieldsOf) }
       : null;
   } catch (error) {
@@ -127,13 +127,13 @@ function maskJson(text: string): string {
     .flatMap((secret) => [secret, fieldsOf(secret['metadata'])])
     .flatMap((part) => SECRET_FIELDS.map((name) => part[name]))
     .filter(hasFields);
-  if (hidden.reduce((sum, entries) => sum + Object.values(entries).length, 0) > MOST_ENTRIES) return MASK;
+  if (hidden.reduce((sum, entries) => sum + Object.values(entries).length, 0) > MAX_ENTRIES) return MASK;
   for (const entries of hidden) for (const name of Object.keys(entries)) entries[name] = MASK;
   return hidden.length > 0 ? JSON.stringify(whole) : text;
 }
 
 /** The longest name that Kubernetes allows. Each entry repeats it. */
-const LONGEST_NAME = 253;
+const MAX_NAME_LENGTH = 253;
 
 /** The entries of `data`, still in base64: of all Secrets in JSON, or of one Secret in YAML as kubectl writes it. */
 export function secretData(text: string): { readonly name: string; readonly base64: string }[] {
@@ -145,7 +145,8 @@ export function secretData(text: string): { readonly name: string; readonly base
   const secrets = secretsInJson(text)?.secrets ?? [];
   return secrets.flatMap(({ data, metadata }) => {
     const { name: owner } = fieldsOf(metadata);
-    const prefix = secrets.length > 1 && typeof owner === 'string' ? `${owner.slice(0, LONGEST_NAME)}/` : '';
+    const prefix =
+      secrets.length > 1 && typeof owner === 'string' ? `${owner.slice(0, MAX_NAME_LENGTH)}/` : '';
     return Object.entries(fieldsOf(data)).flatMap(([name, base64]) =>
       typeof base64 === 'string' ? { name: prefix + name, base64 } : [],
     );

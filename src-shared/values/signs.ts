@@ -17,7 +17,7 @@ export const UNSEEN = String.raw`${CONTROL}|\p{Default_Ignorable_Code_Point}(?<!
 /** What an editor draws as a sign each (`ui/editor/signs.ts`). */
 export const SIGNS = new RegExp(UNSEEN, 'gu');
 /** The most signs that the editor draws at once. A pasted terminal log can have far more: 2,000 take 0.3 s to lay out, and 20,000 take 7 s. */
-export const MOST_SIGNS = 2000;
+export const MAX_SIGNS = 2000;
 /** About how much the editor draws at once, and the least that a line counts for. Characters. */
 const [DRAWN, LINE] = [16_384, 100];
 
@@ -29,7 +29,7 @@ export function hasManySigns(text: string): boolean {
   for (const { index } of text.matchAll(SIGNS)) {
     for (; end >= 0 && end < index; end = text.indexOf('\n', end + 1)) lines++;
     const place = index + lines * LINE;
-    if (place - (places[places.length - MOST_SIGNS] ?? -Infinity) < DRAWN) return true;
+    if (place - (places[places.length - MAX_SIGNS] ?? -Infinity) < DRAWN) return true;
     places.push(place);
   }
   return false;

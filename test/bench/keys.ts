@@ -1,5 +1,5 @@
 import { silentLog } from '../../src-main/base/log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { putOperation, txn } from '../../src-main/etcd/calls/kv';
 import { startCluster, type TestCluster } from '../support/etcd/etcd';
 

@@ -57,7 +57,7 @@ async function walk(page: Page, phase: Phase): Promise<void> {
   const rest = () => page.waitForTimeout(REST_S * 1000);
 
   await phase('open', () => view.open().then(() => shows(new RegExp(`Lease ${SHORTEST.id}, 1\\d min`))));
-  // The other rows in sight get their times first.
+  // The other rows in view get their times first.
   await page.waitForTimeout(1000);
   await phase('rest', async () => {
     const [frames, redraws] = await Promise.all([framesWhile(page, rest), redrawsOf(page)]);

@@ -1,7 +1,7 @@
 import { call } from '@orpc/server';
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { implementer } from '../../src-main/rpc/implementer';
 import { callContext } from '../../src-main/rpc/open-streams';
 import { etcdctlArea } from '../../src-main/etcdctl/area';

@@ -4,7 +4,7 @@ import type { KeysStatus, TreeRow, TreeSummary } from '@shared/contract/keys';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { jobsArea } from '../../src-main/jobs/area';
 import { Jobs } from '../../src-main/jobs/jobs';
 import { Keys } from '../../src-main/keys/keys';
@@ -203,7 +203,7 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     });
     expect(commands.entries.at(-1)).toMatchObject({
       line: 'etcdctl del --prefix large/',
-      hindrance: 'keptNewer',
+      caveat: 'keptNewer',
     });
   });
 

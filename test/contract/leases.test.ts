@@ -3,9 +3,9 @@ import type { LeaseRow, LeasesQuery, LeasesStatus, LeaseState } from '@shared/co
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toText } from '../../src-shared/bytes';
 import { silentLog } from '../../src-main/base/log';
-import { noteCall } from '../../src-main/base/senders';
+import { noteCall } from '../../src-main/base/calls/window-call';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { put, range } from '../../src-main/etcd/calls/kv';
 import { Jobs } from '../../src-main/jobs/jobs';
 import { Leases } from '../../src-main/leases/leases';

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { addressForOnce } from '../../scripts/steps/serve.mjs';
 import { silentLog } from '../../src-main/base/log';
-import { readSite } from '../../src-main/base/site';
+import { readStaticFiles } from '../../src-main/base/host/static-files';
 import { type RunningServer, startServer } from '../../src-main/serve/server';
 import { pageSocket, session } from './transports';
 
@@ -29,8 +29,8 @@ beforeAll(async () => {
   await writeFile(join(root, 'site', 'index.html'), '<!doctype html><title>the page</title>');
   await writeFile(join(root, 'site', 'assets', 'main-1a2b.js'), 'export {};');
   await writeFile(join(root, 'secret.json'), 'secret');
-  const site = await readSite(join(root, 'site'));
-  server = await startServer({ router: {}, site, host: '127.0.0.1', port: 0, log: silentLog });
+  const staticFiles = await readStaticFiles(join(root, 'site'));
+  server = await startServer({ router: {}, staticFiles, host: '127.0.0.1', port: 0, log: silentLog });
   ({ cookie, key } = await session(server.url));
 });
 afterAll(async () => {
@@ -127,7 +127,7 @@ describe('the door', () => {
   it('takes tokens of 256 bits, another at each start', async () => {
     const second = await startServer({
       router: {},
-      site: new Map(),
+      staticFiles: new Map(),
       host: '127.0.0.1',
       port: 0,
       log: silentLog,
@@ -260,7 +260,7 @@ describe('a WebSocket', () => {
 it('a server that ends closes what is open, and its port is free', async () => {
   const first = await startServer({
     router: {},
-    site: new Map(),
+    staticFiles: new Map(),
     host: '127.0.0.1',
     port: 0,
     log: silentLog,
@@ -272,7 +272,7 @@ it('a server that ends closes what is open, and its port is free', async () => {
   await closed;
   const again = await startServer({
     router: {},
-    site: new Map(),
+    staticFiles: new Map(),
     host: '127.0.0.1',
     port: first.port,
     log: silentLog,

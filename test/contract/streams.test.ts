@@ -7,7 +7,7 @@ import type { ListSource } from '../../src-main/base/list';
 import { type Live, LiveValue } from '../../src-main/base/live';
 import type { Log } from '../../src-main/base/log';
 import { implementer } from '../../src-main/rpc/implementer';
-import { MOST_STREAMS } from '../../src-main/rpc/open-streams';
+import { MAX_STREAMS } from '../../src-main/rpc/open-streams';
 import { ListViews, serveLive } from '../../src-main/rpc/streams';
 import { defaultSettings } from '../../src-main/settings/settings';
 import { until } from '../support/until';
@@ -56,7 +56,7 @@ function testEngine() {
       hello: os.app.hello.handler(() => info),
       stage: os.app.stage.handler(({ signal }) => serveLive(new LiveValue({ cluster: null }), signal)),
       present: os.app.present.handler(() => undefined),
-      audienceLink: os.app.audienceLink.handler(() => null),
+      audienceUrl: os.app.audienceUrl.handler(() => null),
       pickFile: os.app.pickFile.handler(() => ({ path: null })),
     },
     settings: {
@@ -203,22 +203,22 @@ describe.each(transports)('over %s', (_name, serve) => {
       await stream.next();
       return stream;
     };
-    const [first] = await Promise.all(Array.from({ length: MOST_STREAMS }, () => open()));
-    const refused = { code: 'TOO_MANY_STREAMS', data: { limit: MOST_STREAMS }, defined: true };
+    const [first] = await Promise.all(Array.from({ length: MAX_STREAMS }, () => open()));
+    const refused = { code: 'TOO_MANY_STREAMS', data: { limit: MAX_STREAMS }, defined: true };
     expect(await thrown(open())).toMatchObject(refused);
     expect(await thrown(link.client.logs.open(query, { signal: abort.signal }))).toMatchObject(refused);
-    expect(engine.listeners()).toBe(MOST_STREAMS);
+    expect(engine.listeners()).toBe(MAX_STREAMS);
     // Calls are none, and another window has its own.
     expect(await link.client.app.hello()).toEqual(engine.info);
     await (await (await served.connect()).client.settings.watch({}, { signal: abort.signal })).next();
     await first?.return();
-    await until('the first has ended', () => engine.listeners() === MOST_STREAMS);
+    await until('the first has ended', () => engine.listeners() === MAX_STREAMS);
     await open();
     expect(await thrown(open())).toMatchObject(refused);
     // One that fails to open counts no longer.
     abort.abort();
     await until('all have ended', () => engine.listeners() === 0);
-    for (let n = 0; n < MOST_STREAMS; n++)
+    for (let n = 0; n < MAX_STREAMS; n++)
       expect(await thrown(link.client.logs.open({ ...query, cluster: 'gone' }))).toMatchObject({
         code: 'NOT_FOUND',
       });

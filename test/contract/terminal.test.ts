@@ -121,7 +121,7 @@ describe.each(transports)('terminals over %s', (_name, serve) => {
         {
           area: 'members',
           start: 'etcdctl endpoint status --write-out=table',
-          hindrance: null,
+          caveat: null,
           failure: null,
         },
       ]);

@@ -54,7 +54,7 @@ export const messagePort: Transport = (router) => {
 const webSocket: Transport = async (router) => {
   const server = await startServer({
     router,
-    site: new Map(),
+    staticFiles: new Map(),
     host: '127.0.0.1',
     port: 0,
     log: silentLog,

@@ -4,7 +4,7 @@ import { type AlertRule, keyChanges, MAX_ALERTS, noCondition } from '@shared/con
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { put } from '../../src-main/etcd/calls/kv';
 import { implementer } from '../../src-main/rpc/implementer';
 import { watchRouter } from '../../src-main/watch/area';

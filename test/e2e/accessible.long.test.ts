@@ -12,7 +12,7 @@ import { contentsScreens } from '../support/keys/contents-screens';
 import { groupingScreens } from '../support/keys/grouping-screens';
 import { valueScreens } from '../support/keys/value-screens';
 import { largeClusterScreens } from '../support/large-cluster-screens';
-import { namelessIn } from '../support/nameless';
+import { unnamedControlsIn } from '../support/unnamed-controls';
 import { patternScreens } from '../support/patterns/screens';
 import { screens } from '../support/screens';
 import { until } from '../support/until';
@@ -109,7 +109,7 @@ describe('a user of assistive technology', () => {
   ])('can use the screen "$name"', async ({ show }) => {
     const { page } = app;
     await show({ page, etcdctl });
-    expect(await namelessIn(page)).toEqual([]);
+    expect(await unnamedControlsIn(page)).toEqual([]);
     for (const { theme, rules } of checks) {
       await showTheme(page, theme);
       expect(await lastingViolations(page, rules), theme).toEqual([]);

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../src-main/etcd/gen/maintenance_pb';
-import { EtcdChannel } from '../../src-main/etcd/links/channel';
+import { EtcdChannel } from '../../src-main/etcd/client/channel';
 import type { App } from '../support/app/app';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
@@ -98,7 +98,7 @@ describe.each(etcdFolders().filter(isLast))(
       const { page } = app;
       const view = new ClusterView(page);
       await view.createWithOneClick();
-      const reign = await view.untilLed(3);
+      const leadership = await view.untilLed(3);
       const endpoints = [...(await view.memberTable()).values()].map(
         (row) => row.get('Endpoint')?.text ?? '',
       );
@@ -111,12 +111,12 @@ describe.each(etcdFolders().filter(isLast))(
       if (asksForUser(etcd.version))
         await view.story.getByText('only Quorate’s own nodes are counted').waitFor();
       const leaderOf = (ring: readonly RingNode[]) => ring.find(({ role }) => role === 'leader')?.name;
-      await view.untilRing('the same one leads', (ring) => leaderOf(ring) === reign.leader);
+      await view.untilRing('the same one leads', (ring) => leaderOf(ring) === leadership.leader);
       await bar.getByText('3/3 up').waitFor();
-      await view.act('Kill', reign.leader);
+      await view.act('Kill', leadership.leader);
       await view.untilRing(
         'another one leads',
-        (ring) => ![reign.leader, undefined].includes(leaderOf(ring)),
+        (ring) => ![leadership.leader, undefined].includes(leaderOf(ring)),
       );
       await bar.getByText('2/3 up').waitFor();
 

@@ -57,14 +57,14 @@ it('the end and the start of one long line show after a jump', async () => {
   await expect.poll(() => keys.value.textContent()).toMatch(/^START hello world/);
 });
 
-it('a long line is not drawn whole when the selection ends in it out of sight, and typing still goes there', async () => {
+it('a long line is not drawn whole when the selection ends in it out of view, and typing still goes there', async () => {
   const long = 'hello world '.repeat(30_000);
   await putAll(endpoint, [['two long lines', `START ${long}\n${'short\n'.repeat(500)}${long}END`]]);
   await keys.open();
   await keys.show('two long lines');
   const drawn = await keys.value.evaluateHandle((content) => {
-    const seen = { most: 0 };
-    const note = () => (seen.most = Math.max(seen.most, content.textContent.length));
+    const seen = { max: 0 };
+    const note = () => (seen.max = Math.max(seen.max, content.textContent.length));
     new MutationObserver(note).observe(content, { subtree: true, childList: true, characterData: true });
     return seen;
   });
@@ -79,7 +79,7 @@ it('a long line is not drawn whole when the selection ends in it out of sight, a
   await shows(/END$/);
   await keys.page.keyboard.type('new ');
   await shows(/^new START hello/);
-  expect(await drawn.evaluate(({ most }) => most)).toBeLessThan(50_000);
+  expect(await drawn.evaluate(({ max }) => max)).toBeLessThan(50_000);
   for (let undone = 0; undone < 4; undone++) await keys.value.press('Control+z');
   await shows(/^START hello/);
 });

@@ -29,7 +29,7 @@ describe('in a small window', () => {
   afterAll(() => home.dispose());
 
   it.each(sizes)(
-    'of $width x $height the editor keeps a usable height, and Save is in sight',
+    'of $width x $height the editor keeps a usable height, and Save is in view',
     async (size) => {
       await app.page.setViewportSize(size);
       await openArea(app.page, 'Keys');

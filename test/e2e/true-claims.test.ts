@@ -94,7 +94,7 @@ describe('the window', () => {
     await until('it is written', async () => (await three.etcdctl(['get', '/held'])).includes('later'));
   });
 
-  it('keeps a held change in sight under another connection, and when another change is cancelled', async () => {
+  it('keeps a held change in view under another connection, and when another change is cancelled', async () => {
     const { page } = app;
     const [two, healthy] = [await cluster({ size: 2 }), await cluster({ size: 1 })];
     await connect('stuck', two.endpoints);
@@ -201,7 +201,7 @@ describe('the window', () => {
     await terminal.shows(`| ${after.endpoints.join()}`);
   });
 
-  it('keeps the name of a connection, its status bar and its members’ columns in sight, however long the texts of its server are', async () => {
+  it('keeps the name of a connection, its status bar and its members’ columns in view, however long the texts of its server are', async () => {
     const long = 'Production '.repeat(100);
     const [status, list] = [Maintenance.method.status, Cluster.method.memberList];
     const says =

@@ -52,7 +52,7 @@ it('a workload tells the room how long nothing was acknowledged when the leader 
   await workload.getByRole('button', { name: 'Start workload…' }).waitFor();
 });
 
-it('a workload stays in sight while its remote cluster does not answer', async ({ onTestFinished }) => {
+it('a workload stays in view while its remote cluster does not answer', async ({ onTestFinished }) => {
   const cluster = await startCluster({ size: 1 });
   onTestFinished(() => cluster.dispose());
   const connections = new ConnectionView(app.page);

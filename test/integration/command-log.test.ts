@@ -4,7 +4,7 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { EtcdctlCommand } from '../../src-main/base/recorder';
+import type { EtcdctlCommand } from '../../src-main/base/etcdctl/recorder';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
 import { shellLine } from '../../src-main/etcdctl/shell-line';
 import type { TestCluster } from '../support/etcd/etcd';
@@ -46,7 +46,7 @@ describe.each(etcdFolders())('a command of the log, run with etcdctl $version', 
     const log = new CommandLog();
     log.record({ connection, area: 'keys', command }, null);
     const entry = log.entry(0);
-    expect(entry?.hindrance).toBeNull();
+    expect(entry?.caveat).toBeNull();
     return runLine(entry?.line ?? '');
   }
 

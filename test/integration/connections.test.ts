@@ -8,7 +8,7 @@ import type { ConnectionDraft, EndpointReport } from '@shared/contract/connectio
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
-import { type Credentials, openCredentials } from '../../src-main/etcd/links/credentials';
+import { type Credentials, openCredentials } from '../../src-main/etcd/client/credentials';
 import { EndpointTest } from '../../src-main/connections/endpoint-test';
 import { RemoteConnections } from '../../src-main/connections/remotes';
 import type { Event } from '../../src-main/etcd/gen/mvcc_pb';

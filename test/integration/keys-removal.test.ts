@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { deleteRange, put, putOperation, range, txn } from '../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { countPrefix } from '../../src-main/keys/edits';
 import { type RemovalReport, removeInBatches } from '../../src-main/keys/prefix-removal';
 import { allKeys } from '../../src-main/keys/source/source';

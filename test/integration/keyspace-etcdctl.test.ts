@@ -3,9 +3,9 @@ import { delimiter } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
-import type { EtcdctlCommand } from '../../src-main/base/recorder';
+import type { EtcdctlCommand } from '../../src-main/base/etcdctl/recorder';
 import { shellLine } from '../../src-main/etcdctl/shell-line';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { deleteRange, put, range } from '../../src-main/etcd/calls/kv';
 import * as edits from '../../src-main/keys/edits';
 import {
@@ -50,8 +50,8 @@ describe.each(etcdFolders())('the commands of etcdctl $version', ({ folder }) =>
   });
 
   async function inShell(command: EtcdctlCommand): Promise<Buffer> {
-    const { line, hindrance } = shellLine(command);
-    expect(hindrance).toBeNull();
+    const { line, caveat } = shellLine(command);
+    expect(caveat).toBeNull();
     const env = {
       ...cleanEnv(),
       PATH: [folder, process.env.PATH].join(delimiter),

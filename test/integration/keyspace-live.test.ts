@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { compact, deleteRange, put } from '../../src-main/etcd/calls/kv';
 import { WatchSession } from '../../src-main/etcd/watch/watch';
 import { plainSecurity } from '../../src-main/etcd/tls/security';

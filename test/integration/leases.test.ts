@@ -8,7 +8,7 @@ import type { ConnectionRef } from '../../src-shared/contract/base/connection-re
 import type { ListSource } from '../../src-main/base/list';
 import { silentLog } from '../../src-main/base/log';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { put } from '../../src-main/etcd/calls/kv';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
 import { noTokens, type Tokens, UserTokens } from '../../src-main/etcd/auth/token';
@@ -144,7 +144,7 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
   if (isLast(etcd))
     it('2,000 of them are listed with few calls, each asked for once', async () => {
       const ids: string[] = [];
-      const calls = { underWay: 0, most: 0, asked: 0, listed: 0 };
+      const calls = { underWay: 0, max: 0, asked: 0, listed: 0 };
       const counting = (source: LeaseSource): LeaseSource => ({
         ...source,
         list: (signal) => {
@@ -153,7 +153,7 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
         },
         timeToLive: async (id, options) => {
           calls.asked++;
-          calls.most = Math.max(calls.most, ++calls.underWay);
+          calls.max = Math.max(calls.max, ++calls.underWay);
           try {
             return await source.timeToLive(id, options);
           } finally {
@@ -174,8 +174,8 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
         everyMs: 200,
       });
       const seconds = (performance.now() - startedAt) / 1000;
-      expect(calls.most).toBeLessThanOrEqual(8);
-      // Each once; the 40 in sight every second, their keys once more.
+      expect(calls.max).toBeLessThanOrEqual(8);
+      // Each once; the 40 in view every second, their keys once more.
       expect(calls.asked).toBeLessThanOrEqual(2000 + 80 * (seconds + 2));
       expect(calls.listed).toBeLessThanOrEqual(seconds + 3);
       await until('they stand in order, as far as one can see', () => {
@@ -246,7 +246,7 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
       'etcdctl lease list',
       'etcdctl lease timetolive --keys 7d',
     ]);
-    expect(entries().map(({ hindrance }) => hindrance)).toEqual([
+    expect(entries().map(({ caveat }) => caveat)).toEqual([
       ...[null, null, null, null, 'chosenId'],
       ...[null, null],
     ]);

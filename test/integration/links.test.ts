@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { status } from '../../src-main/etcd/calls/maintenance';
-import { EtcdChannel } from '../../src-main/etcd/links/channel';
+import { EtcdChannel } from '../../src-main/etcd/client/channel';
 import { rulesOf } from '../../src-main/local/links/faults';
 import { Links } from '../../src-main/local/links/links';
 import { findPorts, firstPort } from '../../src-main/local/process/ports';

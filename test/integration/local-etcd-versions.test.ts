@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { compareMinors, updateOf } from '../../src-shared/etcd/versions';
 import { defaultTuning } from '../../src-shared/contract/local';
-import { databaseOf } from '../../src-main/local/data/data-says';
+import { databaseOf } from '../../src-main/local/data/stored-versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import { droppedAfter } from '../support/etcd/other-version';

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import { silentLog } from '../../src-main/base/log';
 import { getKey, put } from '../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { LocalClients } from '../../src-main/local/local-clients';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';

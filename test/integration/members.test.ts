@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type MemberRow, type MembersState, votersOf } from '../../src-shared/contract/members';
 import { silentLog } from '../../src-main/base/log';
 import { Cluster } from '../../src-main/etcd/gen/cluster_pb';
-import { EtcdChannel } from '../../src-main/etcd/links/channel';
+import { EtcdChannel } from '../../src-main/etcd/client/channel';
 import { KnownMembers } from '../../src-main/members/known-members';
 import { MemberObserver } from '../../src-main/members/observer';
 import type { TestCluster } from '../support/etcd/etcd';

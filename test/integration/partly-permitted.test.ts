@@ -2,13 +2,13 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Job } from '@shared/contract/jobs';
 import type { KeyRange } from '@shared/contract/keys';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { RecordedAction } from '../../src-main/base/recorder';
+import type { RecordedAction } from '../../src-main/base/etcdctl/recorder';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
 import { allKeys } from '../../src-main/keys/source/source';
 import { Failure } from '../../src-main/base/failure';
 import { deleteRange, put, range } from '../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../src-main/etcd/links/client';
+import { EtcdClient } from '../../src-main/etcd/client/client';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
 import { UserTokens } from '../../src-main/etcd/auth/token';
 import { Jobs } from '../../src-main/jobs/jobs';
@@ -128,9 +128,9 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
     const removed = await keys.removePrefix(connection, { prefix, within }, changed);
     expect(removed).toMatchObject({ kind: 'removed', deleted: 4 });
     expect(await left()).toEqual(['dir/b1', 'dir/e1', 'dir/g1', 'dir/m1', 'dir/z']);
-    const { line, hindrance } = shellLine(told.at(-1)?.command ?? { words: [] });
+    const { line, caveat } = shellLine(told.at(-1)?.command ?? { words: [] });
     expect(line).toContain('del');
-    expect(hindrance).toBeNull();
+    expect(caveat).toBeNull();
   });
 
   it('is deleted in these ranges in batches, too', async () => {

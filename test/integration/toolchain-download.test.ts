@@ -138,7 +138,7 @@ describe('downloading a release', () => {
     ['hang', 'DOWNLOAD_FAILED', { kind: 'stalled', seconds: 0.3 }],
     ['silent', 'DOWNLOAD_FAILED', { kind: 'stalled', seconds: 0.3 }],
     ['server-error', 'DOWNLOAD_FAILED', { kind: 'status', status: '503 Service Unavailable' }],
-    ['redirect-loop', 'DOWNLOAD_FAILED', { kind: 'redirects', most: 5 }],
+    ['redirect-loop', 'DOWNLOAD_FAILED', { kind: 'redirects', max: 5 }],
     ['wrong-architecture', 'WRONG_ARCHITECTURE', null],
     ['traversal', 'ARCHIVE_UNUSABLE', { kind: 'leads-out' }],
     ['absolute', 'ARCHIVE_UNUSABLE', { kind: 'leads-out' }],

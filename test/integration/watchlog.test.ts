@@ -15,8 +15,8 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
 import { shellLine } from '../../src-main/etcdctl/shell-line';
-import { EtcdClient } from '../../src-main/etcd/links/client';
-import { openCredentials } from '../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../src-main/etcd/client/client';
+import { openCredentials } from '../../src-main/etcd/client/credentials';
 import { compact, put, range, txn } from '../../src-main/etcd/calls/kv';
 import { watchCommand } from '../../src-main/watch/etcdctl';
 import { EventView } from '../../src-main/watch/log/event-view';
@@ -178,9 +178,9 @@ describe('a watch log', () => {
     const answers = await Promise.all(
       Array.from({ length: 20 }, (_, at) => put(others, { key: bytes('k'), value: bytes(`${at}`) })),
     );
-    const last = answers.reduce((most, { header }) => {
+    const last = answers.reduce((max, { header }) => {
       const revision = header?.revision ?? 0n;
-      return revision > most ? revision : most;
+      return revision > max ? revision : max;
     }, 0n);
     await compact(others, { revision: last });
     const missed = await until('the gap is said', () =>

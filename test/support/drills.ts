@@ -9,7 +9,7 @@ import { silentLog } from '../../src-main/base/log';
 import { Drill } from '../../src-main/drills/drill';
 import { builtIn } from '../../src-main/drills/library';
 import { readDrill } from '../../src-main/drills/read-drill';
-import { type Ground, openGround } from '../../src-main/ground';
+import { type EngineServices, openServices } from '../../src-main/services';
 import { headlessHost } from '../../src-main/serve/host';
 import { SettingsStore } from '../../src-main/settings/settings';
 import type { EtcdFolder } from './etcd/etcd';
@@ -19,9 +19,9 @@ import { clusterOf, LocalFixture } from './local-clusters';
  * Runs `use` with the engine's ground in a folder of its own, and proves afterwards that no process is left. `isBuilt` takes threads
  * from the last build, and so do the clients of playgrounds.
  */
-export async function withGround(
+export async function withServices(
   etcd: EtcdFolder,
-  use: (ground: Ground) => Promise<void>,
+  use: (services: EngineServices) => Promise<void>,
   { isBuilt = false } = {},
 ): Promise<void> {
   const parts = new DisposableStore();
@@ -29,7 +29,7 @@ export async function withGround(
     const { folder } = parts.add(await LocalFixture.make(etcd));
     const host = { ...headlessHost(resolve('out', 'main'), false), ...(!isBuilt && { threads: null }) };
     await use(
-      await openGround(
+      await openServices(
         {
           dataFolder: folder,
           settings: new SettingsStore(folder, silentLog),
@@ -72,13 +72,13 @@ export function manyKills(repeat: number): DrillScript {
 }
 
 /** Runs a drill to its report, and leaves its cluster running. */
-export async function runDrill(ground: Ground, script: DrillScript, nodes: number) {
-  const drill = new Drill({ script, nodes, etcdPath: null, isStepwise: false }, ground);
+export async function runDrill(services: EngineServices, script: DrillScript, nodes: number) {
+  const drill = new Drill({ script, nodes, etcdPath: null, isStepwise: false }, services);
   await drill.ended;
   const { phase, cluster, steps } = drill.state.value;
   if (phase.kind !== 'ended' || !cluster) throw new Error(JSON.stringify({ phase, steps }));
   const connection = { kind: 'local', cluster: cluster.id } as const;
-  const { timeline } = (await ground.timelines.hold(connection)).value;
+  const { timeline } = (await services.timelines.hold(connection)).value;
   const notes = steps.flatMap((step) => step.notes);
   return {
     drill,
@@ -86,7 +86,7 @@ export async function runDrill(ground: Ground, script: DrillScript, nodes: numbe
     notes,
     connection,
     timeline,
-    cluster: clusterOf(ground.clusters, cluster.id),
+    cluster: clusterOf(services.clusters, cluster.id),
   };
 }
 

@@ -1,7 +1,7 @@
 import { closeSync, fsyncSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { openRegularSync } from './regular-file';
-import { PRIVATE_FILE } from '../private';
+import { PRIVATE_FILE } from './modes';
 
 /**
  * Replaces the content of `file` with `text`, readable by its user only. After a crash or on a full disk the file
@@ -27,8 +27,8 @@ export function writeAtomically(file: string, text: string): void {
 }
 
 /**
- * Removes what writers of `file` left that were killed. Call it only while no other process may write the file.
- * Leftovers that cannot be removed stay.
+ * Removes the temporary files that killed writers of `file` left behind. Call it only while no other process may write
+ * the file. Leftovers that cannot be removed stay.
  */
 export function removeUnfinished(file: string): void {
   try {
@@ -39,6 +39,6 @@ export function removeUnfinished(file: string): void {
       if (/^\d+\.tmp$/.test(middle)) rmSync(join(folder, name), { force: true });
     }
   } catch {
-    // A folder that cannot be read or written shows that when the file itself is.
+    // The same error is reported when the file itself is read or written.
   }
 }

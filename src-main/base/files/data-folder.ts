@@ -8,14 +8,14 @@ import { OwnFolder } from './own-folder';
 import { isOfAnotherUser } from './owner';
 import { readRegular } from './regular-file';
 import type { Disposable } from '../lifecycle';
-import { OTHERS, PRIVATE_FILE, PRIVATE_FOLDER } from '../private';
+import { OTHERS, PRIVATE_FILE, PRIVATE_FOLDER } from './modes';
 
 /** The format that this version writes. A folder with a higher number comes from a later version and is left alone. */
 const FORMAT = 1;
 
 export interface DataFolder extends Disposable {
   readonly path: string;
-  /** Tells other hosts that want the folder where this one serves. */
+  /** Records this host's address, so that another host that finds the folder locked can show it. */
   tellAddress(address: string): Promise<void>;
 }
 
@@ -34,8 +34,8 @@ export function dataFolderPath(
 }
 
 /**
- * Opens the data folder for one engine, and creates it when it does not exist. Makes it its user's alone. Keeps other
- * copies and hosts of the app out until `dispose` or the end of this process.
+ * Opens the data folder for one engine, and creates it when it does not exist. Makes it private to its user. Keeps
+ * other copies and hosts of the app out until `dispose` or the end of this process.
  *
  * Errors: DATA_FOLDER_LOCKED, DATA_FOLDER_NEWER, DATA_FOLDER_NOT_YOURS, and those of `fileFailure`.
  */
@@ -68,15 +68,15 @@ export async function openDataFolder(path: string, host: 'desktop' | 'serve'): P
   }
 }
 
-/** How often to look whether the claim on the folder is still there. Milliseconds. */
+/** How often to check that the lock file still exists. Milliseconds. */
 const LOOK_EVERY_MS = 500;
 
-/** Claims the folder again when only the claim was removed; see `refuseForeign` for a folder that is gone. */
+/** Takes the lock again when only the lock file was removed. `assertFolderIsOurs` handles a folder that is gone. */
 function keep(path: string, lock: FolderLock): { dispose(): void } {
   const own = new OwnFolder(path, lock.claim);
   const look = () => {
     if (!own.lacksClaim) return;
-    // What cannot be written now is tried at the next look.
+    // A failed write is retried at the next check.
     void lock.renew().then(
       (isOurs) => {
         if (!isOurs) own.take();
@@ -94,8 +94,8 @@ function keep(path: string, lock: FolderLock): { dispose(): void } {
 }
 
 /**
- * A folder that was there before may be open to others, belong to one of them, or hold what they have put there. The app runs
- * programs that it finds there.
+ * Makes an existing folder private, and refuses it when another user owns it or an entry in it. The app runs programs
+ * from this folder.
  */
 async function closeToOthers(path: string): Promise<void> {
   const { mode, uid } = await stat(path);

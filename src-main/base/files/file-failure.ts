@@ -30,7 +30,11 @@ export function fileFailure(error: unknown, path: string, action: FileAction): u
 }
 
 /** Runs a disk operation, and throws an error of the file system as `fileFailure` maps it. */
-export async function onDisk<T>(path: string, action: FileAction, operation: () => Promise<T>): Promise<T> {
+export async function withFileFailures<T>(
+  path: string,
+  action: FileAction,
+  operation: () => Promise<T>,
+): Promise<T> {
   try {
     return await operation();
   } catch (error) {
@@ -38,14 +42,14 @@ export async function onDisk<T>(path: string, action: FileAction, operation: () 
   }
 }
 
-/** What the system complains about: where something was to be moved to, or the path itself. */
+/** The path that the error is about: the destination of a move, or else the path itself. */
 function pathOf(error: unknown): string | null {
   if (!(error instanceof Error)) return null;
   if ('dest' in error && typeof error.dest === 'string') return error.dest;
   return 'path' in error && typeof error.path === 'string' ? error.path : null;
 }
 
-/** The system's words alone: Node puts the code before them, and the call and its path after them. */
+/** The system's message without the code, system call and path that Node adds. */
 function wordsOf(error: unknown): string {
   const text = errorText(error);
   return /^E[A-Z0-9]+: ([^,]+)/.exec(text)?.[1] ?? text;

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { withoutFloods } from '../log';
+import { withRateLimit } from '../log';
 import { fileLog } from './file-log';
 
 let folder: string;
@@ -36,7 +36,7 @@ it('what others say is cut', () => {
 
 it('a message that keeps coming is counted, and does not push others out', () => {
   let now = 0;
-  const log = withoutFloods(fileLog(file, 50_000), () => now);
+  const log = withRateLimit(fileLog(file, 50_000), () => now);
   log.warn('rare');
   for (; now <= 3_600_000; now += 1000) log.info('retried');
   const entries = readFileSync(file, 'utf8').trimEnd().split('\n');

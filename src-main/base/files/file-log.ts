@@ -1,13 +1,13 @@
 import { appendFileSync, closeSync, constants, mkdirSync, openSync, renameSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Log, LogFields } from '../log';
-import { PRIVATE_FILE, PRIVATE_FOLDER } from '../private';
+import { PRIVATE_FILE, PRIVATE_FOLDER } from './modes';
 import { fileFailure } from './file-failure';
-import { refuseForeign } from './own-folder';
+import { assertFolderIsOurs } from './own-folder';
 
 /** The log takes at most twice this size, in two files. */
 const MAX_BYTES = 4 * 1024 * 1024;
-/** Text in a field is cut after this: much of it may come from others. Characters. */
+/** Longer text in a field is cut, because it can come from servers or other programs. Characters. */
 const MAX_TEXT = 4096;
 /** A named pipe in the file's place would wait for its reader without O_NONBLOCK. */
 const APPEND = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
@@ -21,7 +21,7 @@ export function fileLog(file: string, maxBytes = MAX_BYTES): Log {
   let bytes = beginLog(file);
   const write = (level: string, message: string, fields: LogFields = {}) => {
     try {
-      refuseForeign(file);
+      assertFolderIsOurs(file);
       const entry = { at: new Date().toISOString(), level, message, ...fields };
       const line = `${JSON.stringify(entry, (_, value: unknown) => cut(value))}\n`;
       const size = Buffer.byteLength(line);

@@ -6,7 +6,7 @@ import { readRegular } from './regular-file';
 import type { Disposable } from '../lifecycle';
 import { pause } from '../live';
 import { processStart } from '../programs/process-start';
-import { PRIVATE_FILE, PRIVATE_FOLDER } from '../private';
+import { PRIVATE_FILE, PRIVATE_FOLDER } from './modes';
 
 const claimSchema = v.object({
   pid: v.number(),
@@ -30,11 +30,11 @@ export interface TakenBy {
 }
 
 export interface FolderLock extends Disposable {
-  /** The file that says that this process has the lock. */
+  /** The path of this process's lock file. */
   readonly claim: string;
   /** Claims the folder again when the claim was removed. Returns false when another process has the lock by now. */
   renew(): Promise<boolean>;
-  /** Tells whoever finds the lock taken where this host serves. */
+  /** Writes this host's address into the claim, for other processes that find the folder locked. */
   tellAddress(address: string): Promise<void>;
 }
 
@@ -119,7 +119,7 @@ async function removeUnfinished(folder: string): Promise<void> {
   }
 }
 
-/** The names of all claims, oldest first. The folder may have been there before, with the user's own files. */
+/** The names of all claims, oldest first. Ignores other files, which may be the user's own. */
 async function claimsIn(folder: string): Promise<string[]> {
   return (await readdir(folder)).filter((name) => /^\d+-[\da-f-]{36}\.json/.test(name)).sort();
 }
@@ -144,7 +144,10 @@ async function placeOf(folder: string): Promise<Place> {
   return { path: await realpath(folder), inode: `${dev}:${ino}` };
 }
 
-/** A folder that was renamed keeps its inode, and on file systems where inodes change, a folder keeps its path. */
+/**
+ * A copy differs in both path and inode. A renamed folder keeps its inode, and where inodes are unstable the path
+ * stays.
+ */
 function isCopied({ folder }: Claim, now: Place): boolean {
   return folder !== undefined && folder.path !== now.path && folder.inode !== now.inode;
 }

@@ -10,7 +10,7 @@ export class OwnFolder implements Disposable {
   readonly #first: Stats | null;
   #taken = false;
 
-  /** `claim` is the file in it that only this process made: where it is, the folder is ours. */
+  /** `claim` is this process's lock file. The folder is ours as long as it contains that file. */
   constructor(
     readonly path: string,
     claim: string,
@@ -31,7 +31,7 @@ export class OwnFolder implements Disposable {
     this.#taken = true;
   }
 
-  /** Why nothing may be written in it any more: DATA_FOLDER_GONE; null while it is ours. Costs up to three calls of `stat`. */
+  /** DATA_FOLDER_GONE when the folder was removed or replaced, else null. Costs up to three calls of `stat`. */
   get problem(): Failure<'DATA_FOLDER_GONE'> | null {
     const isOurs = !this.#taken && (this.#isFirst() || this.#hasClaim());
     return isOurs ? null : new Failure('DATA_FOLDER_GONE', { path: this.path });
@@ -46,26 +46,28 @@ export class OwnFolder implements Disposable {
     own.delete(this);
   }
 
-  /** Another user's folder could have a link to the claim. */
+  /** Also compares the owner, because another user's folder could contain a link to the lock file. */
   #hasClaim(): boolean {
     return look(this.#claim) !== null && look(this.path)?.uid === this.#first?.uid;
   }
 
-  /** Inodes of some file systems change, so this alone does not tell that a folder is another one. */
+  /**
+   * Whether the folder still has its first inode. False alone proves nothing, because some file systems change inodes.
+   */
   #isFirst(): boolean {
     const now = look(this.path);
     return now === undefined || (now !== null && now.ino === this.#first?.ino && now.dev === this.#first.dev);
   }
 }
 
-/** Those of this process: one for each data folder, as its lock is the process's, too. */
+/** The data folders that this process has locked. */
 const own = new Set<OwnFolder>();
 
 /**
  * Throws DATA_FOLDER_GONE for a file in a folder that was ours and is not any more: it was removed, renamed or replaced,
  * and whatever is there now belongs to someone else.
  */
-export function refuseForeign(file: string): void {
+export function assertFolderIsOurs(file: string): void {
   for (const folder of own) {
     const problem = folder.has(file) ? folder.problem : null;
     if (problem) throw problem;
@@ -77,7 +79,7 @@ export function folderProblem(path: string): Failure<'DATA_FOLDER_GONE'> | null 
   return [...own].find((folder) => folder.path === path)?.problem ?? null;
 }
 
-/** null: there is nothing. undefined: it may not be looked at, and what may not be looked at is not gone. */
+/** Null when the path does not exist. Undefined when it cannot be checked, which does not count as missing. */
 function look(path: string): Stats | null | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false }) ?? null;

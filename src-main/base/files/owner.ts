@@ -4,7 +4,7 @@ import { dirname, isAbsolute, join, sep } from 'node:path';
 /** The permission bits of a folder in which other users create files: sticky, or writable by everyone. */
 const SHARED = 0o1002;
 /** Linux follows no more than this many in one path. */
-const MOST_LINKS = 40;
+const MAX_LINKS = 40;
 
 /**
  * Whether a file, folder or link belongs to somebody other than this user or root, who can do anything anyway. False when
@@ -15,15 +15,15 @@ export async function isOfAnotherUser(path: string): Promise<boolean> {
 }
 
 /**
- * Whether the absolute path of a program leads through a file, folder or link that another user has put into a shared folder such
- * as /tmp. What belongs to the owner of that folder does not count. Also true when a part is missing, because its owner may have
- * moved it away for a moment. False on Windows.
+ * Whether a program's absolute path passes through an entry that another user owns in a shared folder such as /tmp.
+ * Entries of that folder's owner are trusted. Also true when a part of the path is missing, since it cannot be checked.
+ * False on Windows.
  */
-export async function mayBePlanted(program: string): Promise<boolean> {
-  return process.getuid !== undefined && hasPlantedPart(program.split(sep)).catch(() => true);
+export async function isUntrustedPath(program: string): Promise<boolean> {
+  return process.getuid !== undefined && hasUntrustedPart(program.split(sep)).catch(() => true);
 }
 
-async function hasPlantedPart(parts: string[]): Promise<boolean> {
+async function hasUntrustedPart(parts: string[]): Promise<boolean> {
   let folder: string = sep;
   let links = 0;
   for (let part = parts.shift(); part !== undefined; part = parts.shift()) {
@@ -31,7 +31,7 @@ async function hasPlantedPart(parts: string[]): Promise<boolean> {
     const [entry, parent] = await Promise.all([lstat(path), stat(dirname(path))]);
     if (parent.mode & SHARED && isForeign(entry.uid) && entry.uid !== parent.uid) return true;
     if (entry.isSymbolicLink()) {
-      if (++links > MOST_LINKS) return true;
+      if (++links > MAX_LINKS) return true;
       const target = await readlink(path);
       parts.unshift(...target.split(sep));
       if (isAbsolute(target)) folder = sep;

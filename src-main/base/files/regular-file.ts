@@ -4,11 +4,11 @@ import type { FileHandle } from 'node:fs/promises';
 import { open, unlink } from 'node:fs/promises';
 import { getSystemErrorMap } from 'node:util';
 import { systemErrorCode } from '../failure';
-import { refuseForeign } from './own-folder';
+import { assertFolderIsOurs } from './own-folder';
 
 /*
- * Opens files by names that anyone may have put there. Opening a named pipe waits for its other end, which may never
- * come, and reading a device may never end. So whatever is no regular file is refused, as a folder is.
+ * These functions open regular files only. Opening a named pipe can block for ever and reading a device may never end,
+ * so both are refused like a folder.
  */
 
 const { O_APPEND, O_CREAT, O_EXCL, O_NONBLOCK, O_RDONLY, O_WRONLY } = constants;
@@ -29,10 +29,10 @@ type Use = keyof typeof flags;
 /**
  * Opens a regular file, or a link to one; the caller closes it. Never waits for another process. Throws the system's
  * error, and EISDIR for anything but a regular file (ENXIO for a socket, or for a pipe to append to; EEXIST for a
- * folder to replace). Throws DATA_FOLDER_GONE instead of writing: see `refuseForeign`.
+ * folder to replace). Throws DATA_FOLDER_GONE instead of writing: see `assertFolderIsOurs`.
  */
 export function openRegularSync(path: string, use: Use, mode?: number): number {
-  if (use !== 'read') refuseForeign(path);
+  if (use !== 'read') assertFolderIsOurs(path);
   if (use === 'replace') {
     try {
       unlinkSync(path);
@@ -52,7 +52,7 @@ export function openRegularSync(path: string, use: Use, mode?: number): number {
 
 /** `openRegularSync` without blocking the event loop. */
 export async function openRegular(path: string, use: Use, mode?: number): Promise<FileHandle> {
-  if (use !== 'read') refuseForeign(path);
+  if (use !== 'read') assertFolderIsOurs(path);
   if (use === 'replace') await unlink(path).catch(leaveToOpening);
   const handle = await open(path, flags[use], mode);
   try {
@@ -65,19 +65,18 @@ export async function openRegular(path: string, use: Use, mode?: number): Promis
 }
 
 /**
- * The largest file that is read as a whole unless told otherwise, in bytes. What the app keeps itself takes a few kB; a
- * file of 300 MB took 9 s, and one of 3 GB was never read.
+ * The default size limit for reading a whole file. The app's own files have a few kB; reading 300 MB took 9 s. Bytes.
  */
-const MOST_BYTES = 16 * 1024 * 1024;
+const MAX_BYTES = 16 * 1024 * 1024;
 
 /**
- * The text of a regular file. Throws as `openRegularSync` does, and EFBIG for a file of more than `mostBytes`. It counts
+ * The text of a regular file. Throws as `openRegularSync` does, and EFBIG for a file of more than `maxBytes`. It counts
  * what it reads, because a file in /proc can report a size of 0 and have gigabytes.
  */
-export function readRegularSync(path: string, mostBytes = MOST_BYTES): string {
+export function readRegularSync(path: string, maxBytes = MAX_BYTES): string {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const text = new BoundedText(path, mostBytes);
+    const text = new BoundedText(path, maxBytes);
     while (text.take(readSync(descriptor, text.piece)));
     return text.toString();
   } finally {
@@ -86,10 +85,10 @@ export function readRegularSync(path: string, mostBytes = MOST_BYTES): string {
 }
 
 /** `readRegularSync` without blocking the event loop. */
-export async function readRegular(path: string, mostBytes = MOST_BYTES): Promise<string> {
+export async function readRegular(path: string, maxBytes = MAX_BYTES): Promise<string> {
   const handle = await openRegular(path, 'read');
   try {
-    const text = new BoundedText(path, mostBytes);
+    const text = new BoundedText(path, maxBytes);
     while (text.take((await handle.read(text.piece)).bytesRead));
     return text.toString();
   } finally {
@@ -105,13 +104,13 @@ class BoundedText {
 
   constructor(
     private readonly path: string,
-    private readonly mostBytes: number,
+    private readonly maxBytes: number,
   ) {}
 
   /** Returns whether the file may have more. Throws EFBIG. */
   take(bytesRead: number): boolean {
     this.#bytes += bytesRead;
-    if (this.#bytes > this.mostBytes) throw systemError('EFBIG', this.path);
+    if (this.#bytes > this.maxBytes) throw systemError('EFBIG', this.path);
     this.#pieces.push(Buffer.from(this.piece.subarray(0, bytesRead)));
     return bytesRead > 0;
   }
@@ -121,7 +120,10 @@ class BoundedText {
   }
 }
 
-/** A folder cannot be unlinked, which each system says in its own way; to open it fails everywhere with EEXIST. */
+/**
+ * Ignores the errors for a folder, which differ between systems. The `open` that follows fails with EEXIST on all of
+ * them.
+ */
 function leaveToOpening(error: unknown): void {
   if (!['ENOENT', 'EISDIR', 'EPERM'].includes(systemErrorCode(error) ?? '')) throw error;
 }

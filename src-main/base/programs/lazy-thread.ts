@@ -1,20 +1,20 @@
 import { Failure } from '../failure';
-import { ThreadApart } from './thread-apart';
+import { IsolatedWorker } from './isolated-worker';
 
-/** How long a task may take, how long it may go on once nobody waits for it, and how long a thread idles. Milliseconds. */
+/** Time limits for a task, for a task whose caller has cancelled, and for an idle worker. Milliseconds. */
 const LIMITS = { task: 30_000, abandoned: 500, idle: 120_000 };
 const resourceLimits = { maxOldGenerationSizeMb: 1024 };
 
-/** Runs tasks in turn in a `ThreadApart`, which starts with the first one and ends when it has nothing to do. */
+/** Runs tasks one at a time in a `IsolatedWorker`, which starts with the first task and ends when it is idle. */
 export class LazyThread {
   readonly #file: string | null;
   readonly #limits: typeof LIMITS;
   readonly #disposed = new AbortController();
-  #worker: ThreadApart | null = null;
+  #worker: IsolatedWorker | null = null;
   #last: Promise<unknown> = Promise.resolve();
   #idle: NodeJS.Timeout | undefined;
 
-  /** `file` is the built thread; null to run in this one, without limits, for tests. */
+  /** `file` is the built worker script. Tests pass null to run tasks in this thread, without limits. */
   constructor(file: string | null, limits = LIMITS) {
     this.#file = file;
     this.#limits = limits;
@@ -44,21 +44,21 @@ export class LazyThread {
       }
     };
     const result = this.#last.then(attempt);
-    // Keeps no result.
+    // Drops the result, so that it can be garbage collected.
     this.#last = Promise.allSettled([result]).then(() => undefined);
     return result;
   }
 
   /** A thread that ends between two tasks is forgotten. */
-  #start(file: string): ThreadApart {
-    const worker = new ThreadApart(file, { resourceLimits });
+  #start(file: string): IsolatedWorker {
+    const worker = new IsolatedWorker(file, { resourceLimits });
     const forget = () => {
       if (this.#worker === worker) void this.#end();
     };
     return worker.on('exit', forget).on('error', forget);
   }
 
-  async #ask<T>(worker: ThreadApart, task: unknown, limitMs: number, signal?: AbortSignal): Promise<T> {
+  async #ask<T>(worker: IsolatedWorker, task: unknown, limitMs: number, signal?: AbortSignal): Promise<T> {
     clearTimeout(this.#idle);
     const endIn = (ms: number) => setTimeout(() => void this.#end(), ms).unref();
     const timers = [endIn(limitMs)];
@@ -90,7 +90,7 @@ export class LazyThread {
   }
 }
 
-function answerOf<T>(worker: ThreadApart, task: unknown): Promise<T> {
+function answerOf<T>(worker: IsolatedWorker, task: unknown): Promise<T> {
   return new Promise((resolve, reject) => {
     const ended = () => reject(new Failure('VALUE_TOO_COMPLEX', {}));
     worker.once('exit', ended).once('error', reject);

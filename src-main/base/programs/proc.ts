@@ -1,16 +1,16 @@
 import { open, readdir } from 'node:fs/promises';
-import { Breather } from '../pace/slices';
+import { EventLoopYielder } from '../scheduling/slices';
 
-// Other users decide how many processes, sockets and locks Linux lists in /proc, so no list is read in one step.
+// The lists in /proc can be very long on a busy machine, so they are read in slices.
 
 /** The numbers in a folder of /proc that `matches` accepts: PIDs in /proc itself, descriptors in /proc/PID/fd. */
 export async function numbersIn(folder: string, matches: (number: number) => boolean): Promise<number[]> {
   const found: number[] = [];
   const names = await readdir(folder);
-  const breather = new Breather();
+  const yielder = new EventLoopYielder();
   for (const name of names) {
     if (/^\d+$/.test(name) && matches(Number(name))) found.push(Number(name));
-    if (breather.isDue) await breather.breathe();
+    if (yielder.isDue) await yielder.yieldNow();
   }
   return found;
 }

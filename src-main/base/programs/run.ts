@@ -2,9 +2,9 @@ import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { BinaryReason } from '@shared/contract/base/reasons';
-import { shown } from '../large-parts';
+import { truncated } from '../bytes/truncate';
 import { signalGroup } from './process-group';
-import { stdioApart } from './inherited';
+import { isolatedStdio } from './isolated-stdio';
 
 export interface RunOptions {
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -15,14 +15,17 @@ export interface RunOptions {
   /** The program and its children are killed when they take longer. */
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
-  /** Whether its children in the background count as part of it, and all end with the app, even a killed one. Not on Windows. */
+  /**
+   * Whether to wait for its background children too, and to kill all of them when the app ends or is killed. Not on
+   * Windows.
+   */
   readonly isTied?: boolean;
 }
 
 /** Runs a program to its end and returns its output; throws a `RunError` that explains a failure. */
 export type RunProgram = (file: string, args: readonly string[], options: RunOptions) => Promise<string>;
 
-/** Why a program that was started did not do its work. */
+/** A program started, but failed, timed out or was cancelled. */
 export class RunError extends Error {
   override readonly name = 'RunError';
 
@@ -48,10 +51,10 @@ function start(
 ): ChildProcess {
   const options = { env: { ...environment }, cwd: folder, detached: ownGroup, windowsHide: true };
   const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
-  if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: stdioApart(...stdio) });
+  if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: isolatedStdio(...stdio) });
   const child = spawn('/bin/sh', ['-c', TIE, 'sh', file, ...args], {
     ...options,
-    stdio: stdioApart(...stdio, 'pipe'),
+    stdio: isolatedStdio(...stdio, 'pipe'),
   });
   const release = () => child.stdio[3]?.destroy();
   return child.once('exit', () => (child.stdout?.closed ? release() : child.stdout?.once('close', release)));
@@ -89,23 +92,23 @@ export const runProgram: RunProgram = (file, args, options) =>
       settle();
       if (ended !== null) reject(new RunError(ended));
       else if (code === 0) resolve(output());
-      else reject(new RunError({ kind: 'ended', code, signal: by, detail: lastWords(errors() + output()) }));
+      else reject(new RunError({ kind: 'ended', code, signal: by, detail: exitReason(errors() + output()) }));
     });
   });
 
 /** The reason that etcd or one of its tools prints before a stack: as a Go panic, a text log line or a JSON log line. */
-const GIVES_UP = [
+const FATAL_PATTERNS = [
   /^((?:panic|fatal error): .*)/m,
   /^\S+\tfatal\t\S+\t([^\t\n]*)/m,
   /^\{"level":"fatal",.*?"msg":"([^"]*)/m,
 ];
 
-/** Why a program gave up, else its last non-empty line; '' when there is none. Only the start of a long one. */
-function lastWords(text: string): string {
-  const [why = text.trim().split('\n').at(-1) ?? ''] = GIVES_UP.flatMap(
+/** The fatal error in a program's output, or else its last non-empty line; '' when there is none. Cuts a long line. */
+function exitReason(text: string): string {
+  const [why = text.trim().split('\n').at(-1) ?? ''] = FATAL_PATTERNS.flatMap(
     (words) => words.exec(text)?.[1] ?? [],
   );
-  return shown(why.trim());
+  return truncated(why.trim());
 }
 
 /** A process that could not be started may have no stream. */

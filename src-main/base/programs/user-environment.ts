@@ -1,6 +1,6 @@
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Variables from how the app was started, which would mislead other programs. */
+/** Variables that npm and Electron set for the app, which would confuse other programs. */
 const ofStart = /^(ELECTRON_.*|NODE_OPTIONS|NODE_CHANNEL_.*|npm_.*|INIT_CWD)$/;
 
 /** The folders of programs that npm puts first on PATH for `npm start`: tools of this app, not the user's. */

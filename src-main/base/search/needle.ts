@@ -1,9 +1,9 @@
 import { Buffer, isAscii } from 'node:buffer';
 import { readPoint } from '@shared/bytes';
-import { asBuffer } from '../memory/buffer';
-import { inSmallLetters } from './small-letters';
+import { asBuffer } from '../bytes/buffer';
+import { toLowerCaseBytes } from './lower-case';
 
-/** Where sought bytes are: `[from, to)`. */
+/** The position of a match: `[from, to)`. */
 export interface Found {
   readonly from: number;
   readonly to: number;
@@ -17,7 +17,7 @@ export interface Needle {
 
 /** Finds exactly these bytes. */
 export function exactNeedle(sought: Uint8Array): Needle {
-  if (sought.length > LONGEST_SHORT) return longNeedle(sought, exactNeedle);
+  if (sought.length > MAX_SHORT_NEEDLE) return longNeedle(sought, exactNeedle);
   const needle = Buffer.from(sought);
   return {
     search(bytes) {
@@ -31,13 +31,12 @@ export function exactNeedle(sought: Uint8Array): Needle {
 }
 
 /**
- * Finds text in capitals and small letters alike, of any alphabet; a letter whose other case is several letters, such as
- * the German sharp s, and bytes that are no text are found as they are. It is a regular expression of all ways to write
- * each letter in UTF-8, on a string that has one character for each byte: a million keys take as long as with
- * `exactNeedle` and half as long again.
+ * Finds text regardless of case, in any alphabet. Invalid UTF-8, and letters whose other case has several letters
+ * (German sharp s), match only exactly. Runs a regular expression of each letter's UTF-8 forms on the bytes read as
+ * Latin-1. Takes 1.5 times as long as `exactNeedle` for a million keys.
  */
 export function caselessNeedle(sought: Uint8Array): Needle {
-  if (sought.length > LONGEST_SHORT) return longNeedle(sought, caselessNeedle, inSmallLetters);
+  if (sought.length > MAX_SHORT_NEEDLE) return longNeedle(sought, caselessNeedle, toLowerCaseBytes);
   const parts = waysToWrite(sought);
   if (parts.every((ways) => ways.length === 1)) return exactNeedle(sought);
   const pattern = new RegExp(parts.map(patternOf).join(''), 'g');
@@ -55,8 +54,8 @@ export function caselessNeedle(sought: Uint8Array): Needle {
   };
 }
 
-/** The fast searches take the needle's length times the key's when both repeat one letter. Bytes. */
-const LONGEST_SHORT = 64;
+/** Longer needles use `longNeedle`, because the fast searches are quadratic on repetitive text. Bytes. */
+const MAX_SHORT_NEEDLE = 64;
 
 /**
  * Finds a long text in linear time (Knuth, Morris and Pratt), from where `shortNeedle` finds its beginning. `fold`
@@ -68,7 +67,7 @@ function longNeedle(
   fold = (bytes: Uint8Array) => bytes,
 ): Needle {
   let cut = 0;
-  while (cut <= LONGEST_SHORT - 4) cut += readPoint(sought, cut).length;
+  while (cut <= MAX_SHORT_NEEDLE - 4) cut += readPoint(sought, cut).length;
   const head = shortNeedle(sought.subarray(0, cut));
   const wanted = fold(Uint8Array.from(sought));
   /** For each matched length, the longest shorter match that ends there, too. */
@@ -98,7 +97,7 @@ function longNeedle(
 
 /** From this length on, skipping is faster than the regular expression: three times at 20 bytes. */
 const SKIPS_FROM = 8;
-/** ASCII's capitals differ from its small letters by this bit. */
+/** Upper and lower case differ by this bit in ASCII. */
 const CASE_BIT = 0x20;
 
 /**
@@ -135,7 +134,7 @@ export function caselessSource(sought: Uint8Array): string {
   return waysToWrite(sought).map(patternOf).join('');
 }
 
-/** For each letter or byte, the ways to write it, each as bytes. */
+/** For each letter or invalid byte, its case variants as bytes. */
 function waysToWrite(sought: Uint8Array): readonly (readonly Buffer[])[] {
   const parts: Buffer[][] = [];
   for (let at = 0; at < sought.length;) {

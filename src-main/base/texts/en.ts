@@ -1,5 +1,5 @@
 import type { FileAction } from '@shared/contract/base/reasons';
-import type { Risk } from '../host';
+import type { Risk } from '../host/capabilities';
 import { drill } from './en-drill';
 import { plural } from './en-story';
 

@@ -10,7 +10,7 @@ import {
 import type { Story } from '@shared/contract/stories';
 import { sentenceIn, titleIn } from '@shared/story/sentences';
 import { visibleText } from '@shared/visible-text';
-import { escapeHtml } from '../../base/notice-page';
+import { escapeHtml } from '../../base/host/notice-page';
 import { language, texts } from '../../base/texts';
 
 /** Its first row has the titles. */

@@ -1,6 +1,6 @@
 import type { Period } from '@shared/contract/moments';
 import type { Phase } from '@shared/contract/timeline';
-import { escapeHtml } from '../../base/notice-page';
+import { escapeHtml } from '../../base/host/notice-page';
 import { texts } from '../../base/texts';
 import type { Timeline } from '../../timeline/timeline';
 
@@ -47,11 +47,11 @@ export function timelineSvg(timeline: Timeline): string {
       return box(span, row * ROW, BAND, fills[look], text) + words;
     }),
   ]);
-  const most = Math.max(1, ...(clients ?? []).flatMap((bar) => [bar.writesPerSecond, bar.failedPerSecond]));
+  const max = Math.max(1, ...(clients ?? []).flatMap((bar) => [bar.writesPerSecond, bar.failedPerSecond]));
   const bars = (name: string, figure: 'writesPerSecond' | 'failedPerSecond', row: number, fill: string) => [
     label(name, 0, row),
     ...(clients ?? []).map((bar) => {
-      const height = Math.ceil((bar[figure] / most) * BAND);
+      const height = Math.ceil((bar[figure] / max) * BAND);
       return box(bar, row * ROW + BAND - height, height, fill);
     }),
   ];

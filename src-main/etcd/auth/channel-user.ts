@@ -1,12 +1,12 @@
 import { create } from '@bufbuild/protobuf';
-import { soon } from '../../base/live';
+import { waitAtMost } from '../../base/live';
 import { wantsNewToken } from '../failures';
 import { Auth, type AuthenticateRequest, type AuthenticateResponse } from '../gen/auth_pb';
-import { type Deadline, inTime, type PatientChannel } from '../patience';
-import { failUnsent } from '../verdict';
+import { type Deadline, withDeadline, type TimedChannel } from '../adaptive-timeouts';
+import { failUnsent } from '../retry-verdict';
 import type { Authenticate, Tokens } from './token';
 
-/** What a sign-in takes over from the call that needs it. */
+/** The options that a sign-in inherits from the call that needs it. */
 interface SignInOptions extends Deadline {
   readonly needsLeader?: boolean;
 }
@@ -18,12 +18,12 @@ const SIGN_IN_MS = 1000;
 
 /** The user of one channel's calls: gets their token, and signs in at that channel's member when there is none. */
 export class ChannelUser {
-  readonly #channel: PatientChannel;
+  readonly #channel: TimedChannel;
   readonly #tokens: Tokens;
   readonly #send: Send;
   #signingIn: Promise<unknown> | null = null;
 
-  constructor(channel: PatientChannel, tokens: Tokens, send: Send) {
+  constructor(channel: TimedChannel, tokens: Tokens, send: Send) {
     this.#channel = channel;
     this.#tokens = tokens;
     this.#send = send;
@@ -46,20 +46,20 @@ export class ChannelUser {
   }
 
   /**
-   * Gets a token from this very member, in case the shared one keeps it from answering (see `UserTokens`). Costs one sign-in, at
+   * Gets a token from this member, in case the shared token makes it hang (see `UserTokens`). Costs one sign-in, at
    * most every 10 s. Never fails: without a quorum nobody can sign in, and the old token stays.
    */
   async signInHere(): Promise<void> {
-    const { endpoint, patience } = this.#channel;
-    const options = { needsLeader: true, deadlineMs: patience.measuringMs };
+    const { endpoint, timeouts } = this.#channel;
+    const options = { needsLeader: true, deadlineMs: timeouts.measuringMs };
     await this.#tokens.separate(endpoint, this.#authenticate(options)).catch(() => undefined);
   }
 
   /** Call this when the member has a leader. After a lost connection it runs `signInHere`, and calls wait a moment for that. */
   signInAfterLoss(): void {
-    const { endpoint, patience } = this.#channel;
+    const { endpoint, timeouts } = this.#channel;
     if (!this.#tokens.isDoubted(endpoint)) return;
-    this.#signingIn ??= soon(this.signInHere(), patience.answerMs(SIGN_IN_MS)).then(
+    this.#signingIn ??= waitAtMost(this.signInHere(), timeouts.answerMs(SIGN_IN_MS)).then(
       () => (this.#signingIn = null),
     );
   }
@@ -70,14 +70,14 @@ export class ChannelUser {
     const detached = (ownMs: number) => ({
       needsLeader,
       deadlineMs: Math.max(ownMs, deadlineMs),
-      stretches: true,
+      extendsDeadline: true,
     });
     return (request) => {
       const since = performance.now();
       return this.#tokens.signInsAt(this.#channel.endpoint).try({
         needsLeader,
         send: (ownMs) => this.#send(create(input, request), ownMs === null ? options : detached(ownMs)),
-        wait: (other) => inTime(this.#channel, other, name, { ...options, since }),
+        wait: (other) => withDeadline(this.#channel, other, name, { ...options, since }),
       });
     };
   }

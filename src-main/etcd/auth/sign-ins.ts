@@ -1,21 +1,21 @@
-import { Allowance } from '../../base/allowance';
+import { RateLimiter } from '../../base/rate-limiter';
 import type { Failure } from '../../base/failure';
-import { Backoff } from '../../base/pace/backoff';
+import { Backoff } from '../../base/scheduling/backoff';
 import { asFailure } from '../failures';
 import type { AuthenticateResponse } from '../gen/auth_pb';
-import { showsLife } from '../verdict';
+import { endpointAnswered } from '../retry-verdict';
 
 /** Whether the member refused a sign-in. A missing leader does not count, because calls must go on as soon as there is one. */
 function isRefusal(failure: Failure): boolean {
-  return showsLife(failure) && failure.code !== 'NO_LEADER' && !isAuthOff(failure);
+  return endpointAnswered(failure) && failure.code !== 'NO_LEADER' && !isAuthOff(failure);
 }
 
 /** After a burst of sign-ins, a member gets two a second, however it answers them. */
 const SIGN_INS = { burst: 10, everyMs: 500 };
 /** A sign-in's own deadline, by the number of timeouts since the last success. Milliseconds. */
 const OWN_DEADLINES_MS = [null, null, 20_000, 60_000];
-/** After a sign-in that took longer than `afterMs`, the next has a deadline of its own: `times` as long, up to `mostMs`. */
-const SLOW = { afterMs: 500, times: 4, mostMs: 20_000 };
+/** After a sign-in that took longer than `afterMs`, the next has a deadline of its own: `times` as long, up to `maxMs`. */
+const SLOW = { afterMs: 500, times: 4, maxMs: 20_000 };
 /** How long the token of such a sign-in waits for the next caller. Milliseconds. */
 const UNCLAIMED_MS = 2000;
 
@@ -30,13 +30,13 @@ interface SignIn {
 }
 
 /**
- * The sign-ins at one member. Each makes it hash a password, which it finishes even when the caller has given up, so a few dozen a
- * second take it down. Callers therefore share the sign-in that is under way, and after timeouts it gets more time. After refusals
- * in a row, or after a burst, the last answer stands for up to a second.
+ * Limits the sign-ins at one member. The member hashes a password for each, even after the caller has given up, so a
+ * few dozen a second overload it. Callers therefore share the running sign-in, which gets more time after timeouts.
+ * After repeated refusals or a burst, the last answer is reused for up to a second.
  */
 export class SignIns {
   readonly #backoff = new Backoff();
-  readonly #allowance = new Allowance(SIGN_INS.burst, SIGN_INS.everyMs);
+  readonly #limiter = new RateLimiter(SIGN_INS.burst, SIGN_INS.everyMs);
   #timeouts = 0;
   #slowMs: number | null = null;
   /** By `needsLeader`. */
@@ -70,7 +70,7 @@ export class SignIns {
     const isLate = failure?.code === 'DEADLINE_EXCEEDED';
     this.#timeouts = failure ? Math.min(this.#timeouts + Number(isLate), OWN_DEADLINES_MS.length - 1) : 0;
     const standsMs = Math.max(
-      Math.min(this.#allowance.spend(), SIGN_INS.everyMs),
+      Math.min(this.#limiter.spend(), SIGN_INS.everyMs),
       failure && isRefusal(failure) ? this.#backoff.next() : 0,
       !failure && mayBeUnclaimed ? UNCLAIMED_MS : 0,
     );
@@ -80,7 +80,7 @@ export class SignIns {
 }
 
 function deadlineAfter(tookMs: number): number | null {
-  return tookMs > SLOW.afterMs ? Math.min(SLOW.times * tookMs, SLOW.mostMs) : null;
+  return tookMs > SLOW.afterMs ? Math.min(SLOW.times * tookMs, SLOW.maxMs) : null;
 }
 
 /** Authentication is off: anybody may do everything. */

@@ -3,7 +3,7 @@ import { create } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../base/failure';
 import { AuthenticateResponseSchema } from '../gen/auth_pb';
-import { Patience } from '../patience';
+import { AdaptiveTimeouts } from '../adaptive-timeouts';
 import { ChannelUser } from './channel-user';
 import { SignIns } from './sign-ins';
 import { UserTokens } from './token';
@@ -31,7 +31,7 @@ it('on a slow link the callers of a member share one sign-in, and do not wait fo
   const tokens = new UserTokens('ann', 'secret');
   const whenIdle = () => ({ dispose: () => undefined });
   const tokenAt = (endpoint: string, send: ReturnType<typeof answer>) =>
-    new ChannelUser({ endpoint, patience: new Patience(600_000), whenIdle }, tokens, send).token({
+    new ChannelUser({ endpoint, timeouts: new AdaptiveTimeouts(600_000), whenIdle }, tokens, send).token({
       deadlineMs: 60_000,
     });
   const slow = vi.fn(() => delay(700).then(answer('one')));

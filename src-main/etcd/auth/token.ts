@@ -1,7 +1,7 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { Allowance } from '../../base/allowance';
+import { RateLimiter } from '../../base/rate-limiter';
 import { isFailure } from '../../base/failure';
-import { soon } from '../../base/live';
+import { waitAtMost } from '../../base/live';
 import type { AuthenticateRequestSchema, AuthenticateResponse } from '../gen/auth_pb';
 import { isAuthOff, SignIns } from './sign-ins';
 
@@ -10,7 +10,7 @@ export type Authenticate = (
   request: MessageInitShape<typeof AuthenticateRequestSchema>,
 ) => Promise<AuthenticateResponse>;
 
-/** The user of calls: etcd recognises a user by a token, which it issues for a password. */
+/** Provides the auth token for calls. etcd issues a token for a password, and identifies the user by it. */
 export interface Tokens {
   readonly user: string | null;
   /** The token, requested at the first call; null without a user, or when the cluster has authentication off. */
@@ -50,7 +50,7 @@ export type Password = string | (() => Promise<string>);
  * How long to wait for another member's answer, whose token usually works for all. A hung member delays the others
  * no longer than this. On a slower link each member gets one sign-in, which its callers share: see `SignIns`. Milliseconds.
  */
-const PATIENCE_MS = 500;
+const MAX_WAIT_MS = 500;
 /** Each sign-in costs the cluster a password hash and a Raft entry. Milliseconds. */
 const SEPARATE_AGAIN_MS = 10_000;
 
@@ -69,7 +69,7 @@ export class UserTokens implements Tokens {
   readonly #signIns = new Map<string, SignIns>();
   readonly #doubted = new Set<string>();
   /** A few lost connections in a row each get a sign-in at once: a restore can follow right after a restart. */
-  readonly #losses = new Allowance(6, SEPARATE_AGAIN_MS);
+  readonly #losses = new RateLimiter(6, SEPARATE_AGAIN_MS);
   #token: { readonly value: string | null } | null = null;
   #asking: Promise<string | null> | null = null;
 
@@ -82,10 +82,10 @@ export class UserTokens implements Tokens {
 
   /** Fails with AUTH_FAILED for a wrong name or password, and as calls do. */
   async get(authenticate: Authenticate): Promise<string | null> {
-    const until = performance.now() + PATIENCE_MS;
+    const until = performance.now() + MAX_WAIT_MS;
     // After a failure the first caller asks again, and the others go on waiting.
     while (!this.#token && this.#asking && performance.now() < until)
-      await soon(this.#asking, until - performance.now());
+      await waitAtMost(this.#asking, until - performance.now());
     if (this.#token) return this.#token.value;
     // The previous request may have failed only because of its own member or caller.
     const asking = this.#ask(authenticate).finally(() => {

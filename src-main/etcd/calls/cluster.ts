@@ -2,9 +2,9 @@ import { Cluster } from '../gen/cluster_pb';
 import { DowngradeRequest_DowngradeAction, Maintenance } from '../gen/maintenance_pb';
 import { isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
-import { MOST_MEMBERS } from '../limits';
-import type { EtcdChannel } from '../links/channel';
-import type { ChannelCallOptions } from '../links/call-options';
+import { MAX_MEMBERS } from '../limits';
+import type { EtcdChannel } from '../client/channel';
+import type { ChannelCallOptions } from '../client/call-options';
 
 export interface NamedMember {
   readonly ID: bigint;
@@ -24,7 +24,7 @@ export async function memberList(
   options?: ChannelCallOptions,
 ): Promise<readonly NamedMember[]> {
   const answer = await channel.unary(Cluster.method.memberList, { linearizable: false }, options);
-  const members = answer.members.slice(0, MOST_MEMBERS);
+  const members = answer.members.slice(0, MAX_MEMBERS);
   return members.map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({
     ID,
     name,
@@ -58,8 +58,8 @@ export async function addLearner(channel: EtcdChannel, peerUrl: string): Promise
 }
 
 /**
- * Whether etcd would give the new member the ID of a removed one, which it never does: it makes the ID of the URL and the
- * present second, and a member with that URL was added and removed in this one.
+ * Whether etcd refused a new member because it would get the ID of a removed one. etcd derives the ID from the URL and
+ * the current second, so this happens when a member with that URL was added and removed within that second.
  */
 function isIdSpent(error: unknown): boolean {
   return (

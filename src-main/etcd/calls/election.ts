@@ -3,8 +3,8 @@ import { isFailure } from '../../base/failure';
 import type { LeaderKey } from '../gen/election_pb';
 import { Election, LeaderKeySchema } from '../gen/election_pb';
 import type { KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions, StreamOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions, StreamOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 
 /**
  * Runs for leader of the election `name`, among clients of the cluster, and returns the proof of having won. Waits

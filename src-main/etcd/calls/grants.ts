@@ -2,17 +2,17 @@ import { setMaxListeners } from 'node:events';
 import { bytesEqual } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../../base/failure';
-import type { EtcdClient } from '../links/client';
-import { MOST_GRANTS_KIB, MOST_TOLD_RANGES_KIB } from '../limits';
+import type { EtcdClient } from '../client/client';
+import { MAX_GRANTS_KIB, MAX_REPORTED_RANGES_KIB } from '../limits';
 import { type Grants, kibOf, mergeRanges, permittedIn } from '../ranges';
 import { linkedAbort } from '../signals';
 import { rolePermissions } from './roles';
 import { userRoles } from './users';
 
-/** Roles of a user that are asked for, at most, and how many of them at a time. */
+/** The most roles of a user that are fetched, and how many are fetched at a time. */
 const MAX_ROLES = 1000;
 const ROLES_AT_ONCE = 20;
-/** Permissions of all these roles that are looked at, at most: as many are merged in about 10 ms. */
+/** The most permissions that are read from all roles; merging that many takes about 10 ms. */
 const MAX_PERMISSIONS = 10_000;
 /** Parts of a range that a refusal names, at most; etcd takes 128 operations in one transaction. */
 const MAX_PARTS = 100;
@@ -43,7 +43,7 @@ export async function grantsOf(
     permissions += granted.length;
     if (permissions > MAX_PERMISSIONS) throw tooMany('permissions', permissions, MAX_PERMISSIONS);
     kib += kibOf(granted);
-    if (kib > MOST_GRANTS_KIB) throw tooMany('size', kib, MOST_GRANTS_KIB);
+    if (kib > MAX_GRANTS_KIB) throw tooMany('size', kib, MAX_GRANTS_KIB);
     for (const { access, key, rangeEnd } of granted) {
       // A Buffer's own `slice` would not copy.
       const range = { key: new Uint8Array(key), rangeEnd: new Uint8Array(rangeEnd) };
@@ -64,9 +64,9 @@ export async function grantsOf(
 }
 
 /**
- * Runs what needs a range. A PERMISSION_DENIED then has the parts of the range that the user's roles grant, which costs
- * what `grantsOf` does; it is left as it is when that is not known, when it is the whole range, or when there are more than
- * a hundred parts, or large ones.
+ * Runs a call on a range, and adds the permitted parts of the range to a PERMISSION_DENIED, at the cost of `grantsOf`.
+ * Leaves the failure unchanged when the parts are unknown, cover the whole range, are more than a hundred, or are
+ * large.
  */
 export async function namingPermitted<T>(
   client: EtcdClient,
@@ -92,9 +92,9 @@ export async function withPermitted<E>(
   try {
     const permitted = permittedIn(range, await grantsOf(client, user));
     const [first] = permitted;
-    // What is refused then are other keys, such as those of the lease.
+    // With full access to the range, the refusal is about other keys, such as those of the lease.
     const isAll = first?.access === 'readwrite' && isSameRange(first, range);
-    if (isAll || permitted.length > MAX_PARTS || kibOf(permitted) > MOST_TOLD_RANGES_KIB) return error;
+    if (isAll || permitted.length > MAX_PARTS || kibOf(permitted) > MAX_REPORTED_RANGES_KIB) return error;
     return new Failure('PERMISSION_DENIED', { ...error.data, permitted }, { cause: error });
   } catch {
     return error;

@@ -1,9 +1,9 @@
 import type { KeyRange } from '@shared/contract/keys';
-import type { EtcdClient } from '../links/client';
+import type { EtcdClient } from '../client/client';
 import { type RawPage, rawPage, rawRange } from './raw-range';
 import { Failure, isFailure } from '../../base/failure';
-import { type KeyRun, keysIn } from '../../base/memory/key-run';
-import { Damaged } from '../fields';
+import { type KeyRun, keysIn } from '../../base/bytes/key-run';
+import { MalformedMessage } from '../fields';
 import { endOf, nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
 import { PageEnds } from './page-ends';
@@ -26,12 +26,15 @@ export interface KeyPage {
  */
 const FIRST_PAGE = 1000;
 const PAGE = 150_000;
-/** Pages that are asked for before their turn, at most. */
-const MOST_WAITING = 2;
-/** A page that is too large for what is accepted, or for the time limit, is asked for with so many times fewer keys. */
+/** The most pages that are requested ahead. */
+const MAX_WAITING = 2;
+/**
+ * A page that is too large for what is accepted, or for the time limit, is requested again with its limit divided by
+ * this.
+ */
 const FEWER = 8;
 /** Keys in the smallest page. As many fit into an answer even at 1.5 MiB each, which is etcd's default limit. */
-const LEAST_PAGE = FIRST_PAGE / FEWER;
+const MIN_PAGE = FIRST_PAGE / FEWER;
 /** The time limit for one page, in milliseconds. */
 const PAGE_DEADLINE_MS = 60_000;
 /** A page that takes this long comes over a slow link; further ones are to take about `PACE_MS`. Milliseconds. */
@@ -63,15 +66,15 @@ export async function* keyPages(
   for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
   // A range of one key has no rest.
   if (rest.key !== range.key && !endsBefore(rest.key, range)) return;
-  let most = pageKeys;
+  let max = pageKeys;
   const first = await onePage(client, rest, FIRST_PAGE, signal).catch((error: unknown) => {
     if (!isTooLarge(error)) throw error;
-    most = Math.min(most, LEAST_PAGE);
-    return onePage(client, rest, most, signal);
+    max = Math.min(max, MIN_PAGE);
+    return onePage(client, rest, max, signal);
   });
   rest.count = first.page.count;
   yield take(first.page, rest.count);
-  for await (const page of paged(client, rest, { first, most }, signal)) yield take(page, rest.count);
+  for await (const page of paged(client, rest, { first, max }, signal)) yield take(page, rest.count);
 }
 
 /** All keys of a small range at a revision, in one round trip; null when it has more than 32 keys or 16 KiB. */
@@ -113,8 +116,8 @@ interface Rest extends KeyRange {
 }
 
 /**
- * As much as a stream brings. When it fails or is slow, pages go on from there: they try other members, and report a failure that lasts.
- * A short stream is not counted, because etcd walks all keys for that.
+ * Reads as far as RangeStream gets. When the stream fails or is slow, paging continues from there: pages they try other
+ * members, and report a failure that lasts. A short stream is not counted, because etcd walks all keys for that.
  */
 async function* streamed(
   client: EtcdClient,
@@ -135,7 +138,7 @@ async function* streamed(
       taken += page.length;
     }
   } catch (error) {
-    if (!isFailure(error) && !(error instanceof Damaged)) throw error;
+    if (!isFailure(error) && !(error instanceof MalformedMessage)) throw error;
   } finally {
     clearTimeout(timer);
     counting.abort();
@@ -162,7 +165,7 @@ interface Asked extends KeyRange {
 async function* paged(
   client: EtcdClient,
   rest: Readonly<Rest>,
-  { first, most }: { first: Answer; most: number },
+  { first, max }: { first: Answer; max: number },
   signal: AbortSignal,
 ): AsyncGenerator<RawPage> {
   const asking = linkedAbort(signal);
@@ -170,10 +173,10 @@ async function* paged(
   const later: Asked[] = [];
   // The first page had all keys counted, which is what a page without a guess costs.
   const ends = new PageEnds(first.tookMs);
-  let [from, limit, isQuick] = [rest.key, Math.min(FIRST_PAGE, most), false];
+  let [from, limit, isQuick] = [rest.key, Math.min(FIRST_PAGE, max), false];
 
   const learn = ({ page, tookMs }: Answer) => {
-    if (page.length >= FIRST_PAGE) limit = Math.min(nextLimit(page.length, tookMs), most);
+    if (page.length >= FIRST_PAGE) limit = Math.min(nextLimit(page.length, tookMs), max);
     isQuick = tookMs < SLOW_MS;
     if (page.more) {
       const [key = rest.key] = keysIn(page.runs((error) => unreadable(error, client)));
@@ -198,19 +201,19 @@ async function* paged(
     while (rest.count > 0) {
       const asked = pageFrom(from);
       const isLast = asked.rangeEnd === rest.rangeEnd;
-      if (isQuick && !isLast && later.length < MOST_WAITING) later.unshift(pageFrom(asked.rangeEnd));
+      if (isQuick && !isLast && later.length < MAX_WAITING) later.unshift(pageFrom(asked.rangeEnd));
       const answer = await asked.answer.catch((error: unknown) => {
         if (isSmallestPage(asked.limit) || !isTooLarge(error)) throw error;
       });
       if (!answer) {
-        limit = most = Math.min(most, fewerThan(asked.limit));
+        limit = max = Math.min(max, fewerThan(asked.limit));
         isQuick = false;
         continue;
       }
       const { page } = answer;
-      if (page.count > rest.count) throw unreadable(new Damaged('count'), client);
+      if (page.count > rest.count) throw unreadable(new MalformedMessage('count'), client);
       if (page.length > 0) yield page;
-      if (isLast && !page.more && rest.count > 0) throw unreadable(new Damaged('count'), client);
+      if (isLast && !page.more && rest.count > 0) throw unreadable(new MalformedMessage('count'), client);
       learn(answer);
       from = page.more ? rest.key : asked.rangeEnd;
     }
@@ -226,7 +229,7 @@ function endsBefore(end: Uint8Array, range: KeyRange): boolean {
   return last === null || Buffer.compare(end, last) < 0;
 }
 
-/** How many keys to ask for after a page of `limit` keys that took so long. */
+/** How many keys to ask for after a page of `limit` keys that took this long. */
 export function nextLimit(limit: number, tookMs: number): number {
   if (tookMs < SLOW_MS) return PAGE;
   return Math.min(Math.max(Math.round((limit * PACE_MS) / tookMs), FIRST_PAGE), PAGE);
@@ -234,12 +237,12 @@ export function nextLimit(limit: number, tookMs: number): number {
 
 /** Whether a page is as small as pages get. Such a page gets more time as long as its data keeps arriving. */
 export function isSmallestPage(limit: number): boolean {
-  return limit <= LEAST_PAGE;
+  return limit <= MIN_PAGE;
 }
 
 /** How many keys to ask for after a page of `limit` keys was too large. */
 export function fewerThan(limit: number): number {
-  return Math.max(LEAST_PAGE, Math.floor(limit / FEWER));
+  return Math.max(MIN_PAGE, Math.floor(limit / FEWER));
 }
 
 async function onePage(
@@ -247,22 +250,27 @@ async function onePage(
   { key, rangeEnd, revision }: Rest,
   limit: number,
   signal: AbortSignal,
-  mostBytes?: number,
+  maxBytes?: number,
 ): Promise<Answer> {
   const startedAt = performance.now();
   const request = { key, rangeEnd, revision, limit: BigInt(limit), keysOnly: true };
   try {
-    const options = { signal, mostBytes, deadlineMs: PAGE_DEADLINE_MS, stretches: isSmallestPage(limit) };
+    const options = {
+      signal,
+      maxBytes,
+      deadlineMs: PAGE_DEADLINE_MS,
+      extendsDeadline: isSmallestPage(limit),
+    };
     const answer = await client.call(rawRange, request, options);
     const page = rawPage(answer, key);
     return { page, tookMs: performance.now() - startedAt };
   } catch (error) {
-    throw error instanceof Damaged ? unreadable(error, client) : error;
+    throw error instanceof MalformedMessage ? unreadable(error, client) : error;
   }
 }
 
-/** Of several endpoints, names all: which of them answered is no longer known. */
-export function unreadable({ damage }: Damaged, { endpoints }: EtcdClient): Failure {
+/** Names all endpoints, because the one that answered is no longer known. */
+export function unreadable({ damage }: MalformedMessage, { endpoints }: EtcdClient): Failure {
   const endpoint = endpoints.join(', ');
   return new Failure('ANSWER_UNREADABLE', { endpoint, action: 'Range', reason: { kind: damage } });
 }

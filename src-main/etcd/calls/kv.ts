@@ -16,8 +16,8 @@ import type {
 } from '../gen/kv_pb';
 import { Compare_CompareResult, Compare_CompareTarget, KV } from '../gen/kv_pb';
 import type { KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 
 export type Compare = MessageInitShape<typeof CompareSchema>;
 export type Operation = MessageInitShape<typeof RequestOpSchema>;

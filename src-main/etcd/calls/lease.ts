@@ -3,8 +3,8 @@ import { pause } from '../../base/live';
 import { Lease } from '../gen/lease_pb';
 import { hexId } from '../ids';
 import { linkedAbort } from '../signals';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 
 export interface LeaseLife {
   readonly id: bigint;

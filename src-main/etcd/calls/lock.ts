@@ -1,6 +1,6 @@
 import { Lock } from '../gen/lock_pb';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 
 /**
  * Acquires the lock `name` and returns the key that proves it. Waits while another client holds it, at most

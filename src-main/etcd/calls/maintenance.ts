@@ -1,7 +1,7 @@
 import type { StatusResponse } from '../gen/maintenance_pb';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../gen/maintenance_pb';
-import type { EtcdChannel } from '../links/channel';
-import type { ChannelCallOptions } from '../links/call-options';
+import type { EtcdChannel } from '../client/channel';
+import type { ChannelCallOptions } from '../client/call-options';
 
 /**
  * The status of the asked member, as it reports it. Costs the member almost nothing: no disk, no Raft, and no

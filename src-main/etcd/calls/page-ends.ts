@@ -7,7 +7,7 @@ const TRIES = 3;
 /** A page with fewer keys has wasted its call. */
 const FEW = 100;
 /** Wasted calls in a row, at most: keys may be very long. */
-const MOST_WASTED = 100;
+const MAX_WASTED = 100;
 
 /**
  * Guesses where the pages after a full one end. etcd counts all keys up to the end of a range whatever the limit, so pages
@@ -45,7 +45,7 @@ export class PageEnds {
   /** Where the next page should end; undefined for no guess. */
   next(): Uint8Array | undefined {
     if (this.#tries >= TRIES && !this.#hadEnough) [this.#length, this.#tries] = [this.#length - 1, 0];
-    if (this.#length <= 0 || this.#wasted.calls >= MOST_WASTED || this.#wasted.ms > this.budgetMs)
+    if (this.#length <= 0 || this.#wasted.calls >= MAX_WASTED || this.#wasted.ms > this.budgetMs)
       return undefined;
     this.#tries++;
     const next = prefixEnd(this.#end.subarray(0, this.#length));

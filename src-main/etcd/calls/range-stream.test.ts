@@ -3,7 +3,7 @@ import { BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../base/log';
 import { RangeStreamResponseSchema } from '../gen/kv_pb';
-import { EtcdClient } from '../links/client';
+import { EtcdClient } from '../client/client';
 import { rangeStream } from './range-stream';
 
 it.each([

@@ -1,8 +1,8 @@
 import type { KeyRange } from '@shared/contract/keys';
-import { Damaged, Fields } from '../fields';
+import { MalformedMessage, Fields } from '../fields';
 import { KV } from '../gen/kv_pb';
-import { undecoded } from '../links/answer';
-import type { EtcdClient } from '../links/client';
+import { undecoded } from '../client/answer';
+import type { EtcdClient } from '../client/client';
 import { nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
 import { checkPage, type RawPage, rawPage } from './raw-range';
@@ -10,9 +10,10 @@ import { checkPage, type RawPage, rawPage } from './raw-range';
 const rawStream = { ...KV.method.rangeStream, output: undecoded() };
 
 /**
- * Streams the keys of a range at a revision, without values, at the caller's pace; since etcd 3.7, TOO_OLD_FOR before. One
- * member answers, in parts that double up to about 1.5 MiB. So on a slow link it ends early, before a part would miss `deadlineMs`.
- * A broken stream is not resumed. CANCELLED when a part does miss it; REVISION_COMPACTED, also in the middle; throws Damaged.
+ * Streams the keys of a range at a revision, without values, at the caller's pace; since etcd 3.7, TOO_OLD_FOR before.
+ * One member answers, in parts that double up to about 1.5 MiB. So on a slow link it ends early, before a part would
+ * miss `deadlineMs`. A broken stream is not resumed. CANCELLED when a part does miss it; REVISION_COMPACTED, also in
+ * the middle; throws MalformedMessage.
  */
 export async function* rangeStream(
   client: EtcdClient,
@@ -28,7 +29,7 @@ export async function* rangeStream(
     for await (const answer of client.receive(rawStream, { ...range, keysOnly: true }, options)) {
       // Its only field is a RangeResponse.
       const fields = new Fields(answer.value, 0, answer.value.length);
-      if (!fields.next()) throw new Damaged('no-message');
+      if (!fields.next()) throw new MalformedMessage('no-message');
       checkPage(fields.view(), { limit: 0n });
       const page = rawPage({ ...answer, value: fields.view() }, from);
       if (!page.lastKey) return;

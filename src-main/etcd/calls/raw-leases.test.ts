@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
 import { LeaseLeasesRequestSchema, LeaseLeasesResponseSchema } from '../gen/lease_pb';
-import { answerOf, checkOf } from '../links/answer';
+import { answerOf, checkOf } from '../client/answer';
 import { fuzz } from '../random-bytes.fixture';
 import { firstLeases, rawLeases } from './raw-leases';
 

@@ -1,13 +1,13 @@
 import type { DescMethodUnary } from '@bufbuild/protobuf';
 import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { MAX_LEASES } from '@shared/contract/leases';
-import { inSlices } from '../../base/pace/slices';
-import { Damaged, Fields } from '../fields';
+import { inSlices } from '../../base/scheduling/slices';
+import { MalformedMessage, Fields } from '../fields';
 import type { ResponseHeader } from '../gen/header_pb';
 import type { LeaseLeasesRequestSchema } from '../gen/lease_pb';
 import { Lease } from '../gen/lease_pb';
-import { MOST_OTHER_FIELDS } from '../limits';
-import { decodedHeader, rawInSlices } from '../links/answer';
+import { MAX_OTHER_FIELDS } from '../limits';
+import { decodedHeader, rawInSlices } from '../client/answer';
 
 /**
  * LeaseLeases with an undecoded answer, which `firstLeases` reads: the messages of a million leases would block the
@@ -52,39 +52,39 @@ export async function firstLeases({ value: bytes }: BytesValue, signal?: AbortSi
   return { ids, total: lowest.added, term: header.raftTerm, member: header.memberId };
 }
 
-/** The lowest of numbers. */
+/** Keeps the lowest of the numbers that it is given. */
 class Lowest {
   added = 0;
-  readonly #most: number;
-  /** The lowest ones so far, and more that may be. */
+  readonly #max: number;
+  /** The lowest numbers so far, plus candidates that are not yet sorted out. */
   #kept: number[] = [];
   #limit = Infinity;
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(max: number) {
+    this.#max = max;
   }
 
   add(value: number): void {
     this.added++;
     if (value > this.#limit) return;
     this.#kept.push(value);
-    if (this.#kept.length >= 2 * this.#most) this.#cut();
+    if (this.#kept.length >= 2 * this.#max) this.#cut();
   }
 
   /** The highest of the lowest ones; Infinity when there are no more than those. */
   get highest(): number {
-    if (this.#kept.length > this.#most) this.#cut();
+    if (this.#kept.length > this.#max) this.#cut();
     return this.#limit;
   }
 
   #cut(): void {
-    const lowest = Float64Array.from(this.#kept).sort().subarray(0, this.#most);
+    const lowest = Float64Array.from(this.#kept).sort().subarray(0, this.#max);
     this.#kept = Array.from(lowest);
-    this.#limit = lowest[this.#most - 1] ?? Infinity;
+    this.#limit = lowest[this.#max - 1] ?? Infinity;
   }
 }
 
-/** Passes on the header and the leases, in slices: the same object each time, moved on. Rejects with Damaged. */
+/** Passes on the header and the leases, in slices: the same object each time, moved on. Rejects with MalformedMessage. */
 function eachMessage(
   bytes: Uint8Array,
   signal: AbortSignal | undefined,
@@ -94,15 +94,15 @@ function eachMessage(
   let others = 0;
   return inSlices(signal, () => {
     if (!fields.next()) return false;
-    if (fields.no !== LEASES && ++others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    if (fields.no !== LEASES && ++others > MAX_OTHER_FIELDS) throw new MalformedMessage('too-many-fields');
     if (fields.no !== HEADER && fields.no !== LEASES) return true;
-    if (!fields.hasLength) throw new Damaged('no-message');
+    if (!fields.hasLength) throw new MalformedMessage('no-message');
     take(fields, bytes);
     return true;
   });
 }
 
-/** Throws Damaged. */
+/** Throws MalformedMessage. */
 function isRead({ no, start, end }: Fields, bytes: Uint8Array): void {
   if (no === LEASES) idIn(bytes, start, end);
   else headerIn(bytes, start, end);
@@ -116,8 +116,8 @@ function headerIn(bytes: Uint8Array, start: number, end: number): ResponseHeader
 function idIn(bytes: Uint8Array, start: number, end: number): Fields {
   const fields = new Fields(bytes, start, end);
   for (let count = 0; fields.next(); count++) {
-    if (count === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    if (count === MAX_OTHER_FIELDS) throw new MalformedMessage('too-many-fields');
     if (fields.no === ID && !fields.hasLength && fields.value !== 0) return fields;
   }
-  throw new Damaged('no-id');
+  throw new MalformedMessage('no-id');
 }

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
 import { RangeRequestSchema, RangeResponseSchema } from '../gen/kv_pb';
-import { answerOf } from '../links/answer';
+import { answerOf } from '../client/answer';
 import { fuzz } from '../random-bytes.fixture';
-import { keysIn } from '../../base/memory/key-run';
+import { keysIn } from '../../base/bytes/key-run';
 import { rawPage, rawRange } from './raw-range';
 
 const kv = fc.record({
@@ -104,7 +104,7 @@ it('a page returns the key that was put last', () => {
       });
       const runs = page(toBinary(RangeResponseSchema, response)).runs();
       runs.next();
-      const newest = keys.reduce((most, each) => (each.modRevision > most.modRevision ? each : most));
+      const newest = keys.reduce((max, each) => (each.modRevision > max.modRevision ? each : max));
       expect(runs.next().value).toEqual({ kind: 'put', ...newest });
     }),
   );

@@ -1,12 +1,12 @@
 import type { DescMethodUnary } from '@bufbuild/protobuf';
 import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
-import { KeyRun } from '../../base/memory/key-run';
-import { Damaged, Fields } from '../fields';
+import { KeyRun } from '../../base/bytes/key-run';
+import { MalformedMessage, Fields } from '../fields';
 import type { RangeRequest, RangeRequestSchema } from '../gen/kv_pb';
 import { KV } from '../gen/kv_pb';
-import { MOST_OTHER_FIELDS } from '../limits';
-import { decodedHeader, rawOutput } from '../links/answer';
-import type { Landmark } from '../links/lineage';
+import { MAX_OTHER_FIELDS } from '../limits';
+import { decodedHeader, rawOutput } from '../client/answer';
+import type { Landmark } from '../client/lineage';
 
 /**
  * Range with an undecoded answer, which `rawPage` reads key by key. Decoding 100,000 keys to messages blocks the
@@ -29,9 +29,9 @@ const MOD_REVISION_TAG = 0x18;
 const REVISIONS_BYTES = 22;
 
 /** Keys in an answer without a limit, at most. That is a part of a stream, which etcd keeps at about 1.5 MiB. */
-const MOST_UNASKED = 500_000;
+const MAX_UNASKED = 500_000;
 
-type Explain = (error: Damaged) => Error;
+type Explain = (error: MalformedMessage) => Error;
 type Runs = Generator<KeyRun, Landmark | null, void>;
 
 /** The answer of a `rawRange`. */
@@ -46,13 +46,13 @@ export interface RawPage {
   /** null when the page is empty. */
   readonly lastKey: Uint8Array | null;
   /**
-   * Yields its keys, and returns the one that was put last. Each run is valid until the next. Throws Damaged, or what
+   * Yields its keys, and returns the one that was put last. Each run is valid until the next. Throws MalformedMessage, or what
    * `explain` makes of it, also when a key is out of order.
    */
   runs(explain?: Explain): Runs;
 }
 
-/** Scans the answer to a request for the keys from `first` on once: 2 ms for 100,000 keys. Throws Damaged. */
+/** Scans the answer to a request for the keys from `first` on once: 2 ms for 100,000 keys. Throws MalformedMessage. */
 export function rawPage({ value: bytes }: BytesValue, first: Uint8Array): RawPage {
   let [revision, count, more, length, last, end] = [0n, 0, false, 0, 0, 0];
   const fields = new Fields(bytes, 0, bytes.length);
@@ -82,7 +82,7 @@ function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Runs 
       if (fields.no !== KVS) continue;
       const key = keyField(fields.inside());
       if (last ? !isBefore(view, last, key) : Buffer.compare(key.view(), first) < 0)
-        throw new Damaged('order');
+        throw new MalformedMessage('order');
       run.add(key.start, key.end);
       last = key;
       const revision = modRevisionIn(bytes, key.end, fields.end);
@@ -96,7 +96,7 @@ function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Runs 
   try {
     while (fill()) yield run;
   } catch (error) {
-    throw explain && error instanceof Damaged ? explain(error) : error;
+    throw explain && error instanceof MalformedMessage ? explain(error) : error;
   }
   if (newest.revision === 0 || !Number.isSafeInteger(newest.revision)) return null;
   return { kind: 'put', key: bytes.subarray(newest.start, newest.end), modRevision: BigInt(newest.revision) };
@@ -122,12 +122,12 @@ function modRevisionIn(bytes: Uint8Array, start: number, limit: number): number 
 
 /** Compares two keys of an answer in place, four bytes at a time: `Buffer.compare` takes 0.2 s for a million. */
 function isBefore(view: DataView, one: Fields, other: Fields): boolean {
-  const most = Math.min(one.end - one.start, other.end - other.start);
+  const max = Math.min(one.end - one.start, other.end - other.start);
   let at = 0;
-  while (at + 4 <= most && view.getInt32(one.start + at, true) === view.getInt32(other.start + at, true))
+  while (at + 4 <= max && view.getInt32(one.start + at, true) === view.getInt32(other.start + at, true))
     at += 4;
-  while (at < most && view.getUint8(one.start + at) === view.getUint8(other.start + at)) at++;
-  return at < most
+  while (at < max && view.getUint8(one.start + at) === view.getUint8(other.start + at)) at++;
+  return at < max
     ? view.getUint8(one.start + at) < view.getUint8(other.start + at)
     : other.start + at < other.end;
 }
@@ -135,26 +135,27 @@ function isBefore(view: DataView, one: Fields, other: Fields): boolean {
 /** Moves to the key of a KeyValue: its first field, as every etcd writes it. */
 function keyField(fields: Fields): Fields {
   if (fields.next() && fields.no === KEY && fields.hasLength) return fields;
-  throw new Damaged('no-key');
+  throw new MalformedMessage('no-key');
 }
 
 /**
- * Throws Damaged unless the answer can be walked through and lets a listing advance: it may promise more keys only when it is
- * full. The keys are checked as they are read, because checking 500,000 here would block the event loop for a tenth of a second.
+ * Throws MalformedMessage unless the answer can be walked through and lets a listing advance: it may promise more keys
+ * only when it is full. The keys are checked as they are read, because checking 500,000 here would block the event loop
+ * for a tenth of a second.
  */
 export function checkPage(bytes: Uint8Array, { limit }: Pick<RangeRequest, 'limit'>): void {
   const fields = new Fields(bytes, 0, bytes.length);
-  const most = limit > 0n ? Number(limit) : MOST_UNASKED;
+  const max = limit > 0n ? Number(limit) : MAX_UNASKED;
   let [length, others, more] = [0, 0, false];
   while (fields.next()) {
     const { no, start, end, value, hasLength } = fields;
-    if (no !== KVS && ++others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    if (no !== KVS && ++others > MAX_OTHER_FIELDS) throw new MalformedMessage('too-many-fields');
     if (no === MORE) more = value !== 0;
-    if (no === COUNT && !Number.isSafeInteger(value)) throw new Damaged('count');
+    if (no === COUNT && !Number.isSafeInteger(value)) throw new MalformedMessage('count');
     if (no !== HEADER && no !== KVS) continue;
-    if (!hasLength) throw new Damaged('no-message');
+    if (!hasLength) throw new MalformedMessage('no-message');
     if (no === HEADER) decodedHeader(bytes.subarray(start, end));
-    else if (++length > most) throw new Damaged('too-many-fields');
+    else if (++length > max) throw new MalformedMessage('too-many-fields');
   }
-  if (more && length < limit) throw new Damaged('more');
+  if (more && length < limit) throw new MalformedMessage('more');
 }

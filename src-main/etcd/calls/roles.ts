@@ -1,7 +1,7 @@
 import { Auth } from '../gen/auth_pb';
 import { Permission_Type } from '../gen/permission_pb';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 
 /* Roles and their permissions. Required rights, cost and errors are the same as for users. */
 

@@ -1,7 +1,7 @@
 import type { KeyRange } from '@shared/contract/keys';
 import type { KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 import { nextKey } from '../ranges';
 import { isTooLarge } from './key-pages';
 import { range } from './kv';
@@ -14,7 +14,7 @@ export interface RangeBounds {
   /** Of all keys and values. */
   readonly bytes: number;
   /** Keys in the first page, and the most in any page. */
-  readonly pages: { readonly first: number; readonly most: number };
+  readonly pages: { readonly first: number; readonly max: number };
 }
 
 /** An upper bound for the metadata of one key in an answer, and for the answer's header. Bytes. */
@@ -34,8 +34,8 @@ export async function readSmallRange(
   let { key, revision = 0n } = of;
   for (let bytes = 0, limit = bounds.pages.first; ;) {
     const request = { ...of, key, revision, limit: BigInt(limit) };
-    const mostBytes = bounds.bytes - bytes + (limit + 1) * FRAMING;
-    const page = await range(client, request, { ...options, mostBytes }).catch((error: unknown) => {
+    const maxBytes = bounds.bytes - bytes + (limit + 1) * FRAMING;
+    const page = await range(client, request, { ...options, maxBytes }).catch((error: unknown) => {
       if (isOverLimit(error)) return 'beyond';
       if (request.limit === 1n || !isTooLarge(error)) throw error;
       return 'late';
@@ -53,6 +53,6 @@ export async function readSmallRange(
     const last = kvs.at(-1);
     if (!more || !last) return { kvs: all, bytes, revision, header };
     key = nextKey(last.key);
-    limit = Math.min(keysFor(bounds.bytes - bytes, limit, { keys: all.length, bytes }), bounds.pages.most);
+    limit = Math.min(keysFor(bounds.bytes - bytes, limit, { keys: all.length, bytes }), bounds.pages.max);
   }
 }

@@ -1,5 +1,5 @@
-import type { EtcdChannel } from '../links/channel';
-import type { StreamOptions } from '../links/call-options';
+import type { EtcdChannel } from '../client/channel';
+import type { StreamOptions } from '../client/call-options';
 import { Maintenance } from '../gen/maintenance_pb';
 
 /** A piece of a database file. */

@@ -1,7 +1,7 @@
 import { Failure, isFailure } from '../../base/failure';
 import type { TxnResponse } from '../gen/kv_pb';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 import { type Compare, type Operation, range, txn } from './kv';
 
 interface Conditional {

@@ -1,6 +1,6 @@
 import { Auth } from '../gen/auth_pb';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 
 /*
  * Users and authentication. While authentication is on, all of these need the role root, except that users may

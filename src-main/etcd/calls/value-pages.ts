@@ -4,7 +4,7 @@ import { isFailure } from '../../base/failure';
 
 const GROWTH = 4;
 /** A smaller page wastes round trips, and a larger one blocks the engine. */
-const [LEAST_BYTES, MOST_BYTES] = [100_000, 4 * 2 ** 20];
+const [MIN_BYTES, MAX_BYTES] = [100_000, 4 * 2 ** 20];
 /** How long a page should take over a narrow link. Milliseconds. */
 const PACE_MS = 15_000;
 
@@ -19,12 +19,12 @@ export function keysFor(room: number, limit: number, { keys, bytes }: Brought): 
   return Math.min(limit * GROWTH, Math.floor((keys * room) / Math.max(bytes, 1)) + 1);
 }
 
-/** How many bytes the next page should have, after one of `bytes` took so long. */
+/** How many bytes the next page should have, after one of `bytes` took this long. */
 export function roomAfter(bytes: number, tookMs: number): number {
-  return Math.min(Math.max((bytes * PACE_MS) / Math.max(tookMs, 1), LEAST_BYTES), MOST_BYTES);
+  return Math.min(Math.max((bytes * PACE_MS) / Math.max(tookMs, 1), MIN_BYTES), MAX_BYTES);
 }
 
-/** Whether an answer was longer than the `mostBytes` of its call. */
+/** Whether an answer was longer than the `maxBytes` of its call. */
 export function isOverLimit(error: unknown): boolean {
   return (
     isFailure(error) &&

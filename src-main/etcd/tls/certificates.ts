@@ -16,7 +16,7 @@ export interface CertificateFiles {
 }
 
 /** A bundle of all public CAs takes about 0.2 MiB. Bytes. */
-const MOST_BYTES = 1024 * 1024;
+const MAX_BYTES = 1024 * 1024;
 
 type Part = FailureData<'CERTIFICATE_UNREADABLE'>['part'];
 
@@ -60,7 +60,7 @@ function readPem(
     new Failure('CERTIFICATE_UNREADABLE', { part, path, reason }, { cause });
   let pem: string;
   try {
-    pem = readRegularSync(path, MOST_BYTES);
+    pem = readRegularSync(path, MAX_BYTES);
   } catch (error) {
     throw refuse(fileProblem(error), error);
   }

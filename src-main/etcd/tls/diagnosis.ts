@@ -5,9 +5,9 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { OtherServer } from '@shared/contract/base/reasons';
 import { errorText } from '../../base/failure';
 import { dialTarget } from '../endpoint';
-import { shown } from '../../base/large-parts';
-import { lookup } from '../links/dials/lookups';
-import { type Place, placeFor, type Route } from '../route';
+import { truncated } from '../../base/bytes/truncate';
+import { lookup } from '../client/dials/lookups';
+import { type HostPort, addressFor, type Route } from '../route';
 import { checkServerName, serverNameOf } from './server-name';
 
 /** The TLS settings to try a connection with. */
@@ -72,7 +72,7 @@ export async function diagnose(
   tryMs = TRY_MS,
 ): Promise<FailureValue | null> {
   const target = dialTarget(endpoint);
-  const place = await placeFor(route, target);
+  const place = await addressFor(route, target);
   const plain = () => tryPlain(place, tryMs);
   const secure = () => trySecure(place, endpoint, attempt, tryMs);
   return target.tls
@@ -167,16 +167,16 @@ function speaksTls(outcome: Outcome): boolean {
 
 function kindOf(bytes: Buffer): OtherServer {
   const [line = ''] = bytes.toString('latin1').split(/\r?\n/, 1);
-  return /^HTTP\/1/.test(line) ? { kind: 'web', line: shown(line) } : { kind: 'unknown' };
+  return /^HTTP\/1/.test(line) ? { kind: 'web', line: truncated(line) } : { kind: 'unknown' };
 }
 
-function tryPlain({ host, port }: Place, tryMs: number): Promise<Outcome> {
+function tryPlain({ host, port }: HostPort, tryMs: number): Promise<Outcome> {
   const socket = net.connect({ host, port, lookup });
   socket.once('connect', () => socket.write(PREFACE));
   return outcomeOf(socket, tryMs);
 }
 
-function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
+function trySecure(place: HostPort, endpoint: string, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
   const { context, serverName, skipVerify } = attempt;
   const name = serverName ?? dialTarget(endpoint).host;
   const socket = tls.connect({
@@ -199,7 +199,7 @@ function trySecure(place: Place, endpoint: string, attempt: TlsAttempt, tryMs: n
         kind: 'untrusted',
         problem: errorText(problem),
         detail: verifyText(socket) ?? words(errorText(problem)),
-        names: shown(names.replaceAll(/\b(?:DNS|IP Address):/g, '')),
+        names: truncated(names.replaceAll(/\b(?:DNS|IP Address):/g, '')),
       });
     }),
   );

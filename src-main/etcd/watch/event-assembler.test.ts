@@ -19,12 +19,12 @@ function response(revisions: readonly number[], fragment = false) {
   }
 }
 
-/** The revisions of what is handed out after this response. */
-function handedOut(assembler: EventAssembler, answer: ReturnType<typeof response>): number[] {
+/** The revisions of what is delivered after this response. */
+function markDelivered(assembler: EventAssembler, answer: ReturnType<typeof response>): number[] {
   const { next } = assembler;
   const completed = assembler.take(answer);
   if (!completed) return [];
-  assembler.handedOut(completed.next);
+  assembler.markDelivered(completed.next);
   const events = completed.runs.flatMap((run) => [...run]);
   return events
     .map(({ kv }) => kv?.modRevision ?? 0n)
@@ -41,27 +41,27 @@ describe('what a watch sends', () => {
     expect(assembler.next).toBe(8n);
   });
 
-  it('is handed out in whole revisions, however it is cut into fragments', () => {
+  it('is delivered in whole revisions, however it is cut into fragments', () => {
     const assembler = new EventAssembler(5n);
-    expect(handedOut(assembler, response([5, 6, 6], true))).toEqual([5]);
+    expect(markDelivered(assembler, response([5, 6, 6], true))).toEqual([5]);
     expect(assembler.next).toBe(6n);
-    expect(handedOut(assembler, response([6, 6], true))).toEqual([]);
-    expect(handedOut(assembler, response([6, 7]))).toEqual([6, 6, 6, 6, 6, 7]);
+    expect(markDelivered(assembler, response([6, 6], true))).toEqual([]);
+    expect(markDelivered(assembler, response([6, 7]))).toEqual([6, 6, 6, 6, 6, 7]);
     expect(assembler.next).toBe(8n);
   });
 
   it('comes again from the revision in whose midst it broke off', () => {
     const assembler = new EventAssembler(5n);
-    handedOut(assembler, response([5, 6], true));
+    markDelivered(assembler, response([5, 6], true));
     assembler.cut();
     expect(assembler.next).toBe(6n);
-    expect(handedOut(assembler, response([6, 6]))).toEqual([6, 6]);
+    expect(markDelivered(assembler, response([6, 6]))).toEqual([6, 6]);
   });
 
-  it('is not handed out twice when a member sends it again', () => {
+  it('is not delivered twice when a member sends it again', () => {
     const assembler = new EventAssembler(5n);
-    handedOut(assembler, response([5, 6]));
-    expect(handedOut(assembler, response([6, 7]))).toEqual([7]);
+    markDelivered(assembler, response([5, 6]));
+    expect(markDelivered(assembler, response([6, 7]))).toEqual([7]);
   });
 
   it('is complete and in order for every cut', () => {
@@ -74,7 +74,7 @@ describe('what a watch sends', () => {
         const got: number[] = [];
         for (let at = 0, turn = 0; at < sent.length; turn++) {
           const size = sizes[turn % sizes.length] ?? 1;
-          got.push(...handedOut(assembler, response(sent.slice(at, at + size), at + size < sent.length)));
+          got.push(...markDelivered(assembler, response(sent.slice(at, at + size), at + size < sent.length)));
           at += size;
         }
         expect(got).toEqual(sent);
@@ -95,10 +95,10 @@ describe('a promise that all was sent', () => {
   it('does not count when it was given too early', () => {
     const assembler = new EventAssembler(5n);
     assembler.progress(20n);
-    expect(handedOut(assembler, response([9]))).toEqual([9]);
+    expect(markDelivered(assembler, response([9]))).toEqual([9]);
     assembler.progress(22n);
     expect(assembler.next).toBe(10n);
-    expect(handedOut(assembler, response([12]))).toEqual([12]);
+    expect(markDelivered(assembler, response([12]))).toEqual([12]);
   });
 
   it('of one member says nothing about another', () => {

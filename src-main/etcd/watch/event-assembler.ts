@@ -3,9 +3,9 @@ import type { WatchAnswer } from './watch-response';
 
 /** What a response completes. */
 export interface Completed {
-  /** In order. Events of revisions before `EventAssembler.next` were handed out before. */
+  /** In order. Events of revisions before `EventAssembler.next` were delivered before. */
   readonly runs: readonly EventRun[];
-  /** `EventAssembler.next` once they are handed out. */
+  /** `EventAssembler.next` once they are delivered. */
   readonly next: bigint;
 }
 
@@ -23,7 +23,7 @@ export class EventAssembler {
     this.#next = next;
   }
 
-  /** The first revision that was not handed out as a whole; 0 while "now" is not known. */
+  /** The first revision that was not delivered as a whole; 0 while "now" is not known. */
   get next(): bigint {
     return this.#next;
   }
@@ -47,14 +47,14 @@ export class EventAssembler {
 
   /**
    * Takes a response and returns the events of the revisions that it completes; null for none. The events of one
-   * revision may come in several fragments; only the last response of such a series completes it. Call `handedOut` as
-   * they are handed out.
+   * revision may come in several fragments; only the last response of such a series completes it. Call `markDelivered` as
+   * they are delivered.
    */
   take({ events, fragment }: WatchAnswer): Completed | null {
     if (!events || events.last < this.#next) return null;
     const { first, last } = events;
     const fresh = first < this.#next ? this.#next : first;
-    // The member promised more than it sent.
+    // The member's progress notification was premature.
     if (fresh <= this.#progress) this.#progress = 0n;
     const held = this.#held;
     if (!fragment) {
@@ -73,8 +73,8 @@ export class EventAssembler {
     return null;
   }
 
-  /** Everything before `next` was handed out. */
-  handedOut(next: bigint): void {
+  /** Everything before `next` was delivered. */
+  markDelivered(next: bigint): void {
     this.#next = next;
   }
 

@@ -1,15 +1,12 @@
-import { Damaged, Fields } from '../fields';
+import { MalformedMessage, Fields } from '../fields';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
-import { MOST_OTHER_FIELDS } from '../limits';
+import { MAX_OTHER_FIELDS } from '../limits';
 
 /** The field number of the events in a response of a watch. */
 export const EVENTS = 11;
 
-/**
- * Events of more than this are decoded again when they are handed out: as messages they take more than ten times the
- * memory that they take in the response.
- */
-const MOST_KEPT = 256;
+/** A larger run is decoded again on delivery, because decoded events take over ten times the memory of their bytes. */
+const MAX_KEPT = 256;
 
 const none: Uint8Array = new Uint8Array(0);
 
@@ -21,13 +18,13 @@ export class EventRun implements Iterable<Event> {
   readonly #bytes: Uint8Array;
   readonly #start: number;
   #end: number;
-  /** Where those of the last revision begin, and how many come before them. */
+  /** Where the events of the last revision begin, and how many events come before them. */
   #lastStart: number;
   #lastAt = 0;
   #count = 0;
   /** The last revision but one. */
   #previous = 0n;
-  /** All of them; null when they are too many. */
+  /** The decoded events; null when there are too many to keep. */
   #kept: Event[] | null = [];
 
   /** `start` is where its first field begins in the bytes. */
@@ -38,7 +35,7 @@ export class EventRun implements Iterable<Event> {
     this.#end = start;
   }
 
-  /** Adds the event in this field, which begins at `start`. Throws Damaged. */
+  /** Adds the event in this field, which begins at `start`. Throws MalformedMessage. */
   add(field: Fields, start: number): void {
     const event = decodeEvent(field);
     const revision = event.kv?.modRevision ?? 0n;
@@ -51,7 +48,7 @@ export class EventRun implements Iterable<Event> {
     this.last = revision;
     this.#end = field.end;
     this.#count++;
-    if (this.#kept && this.#kept.push(event) > MOST_KEPT) this.#kept = null;
+    if (this.#kept && this.#kept.push(event) > MAX_KEPT) this.#kept = null;
   }
 
   /** Bytes of the response, which stays in memory as long as these events. */
@@ -59,7 +56,7 @@ export class EventRun implements Iterable<Event> {
     return this.#bytes.length;
   }
 
-  /** Those before its last revision; null for none. */
+  /** The events before its last revision; null for none. */
   get before(): EventRun | null {
     if (this.#lastAt === 0) return null;
     const run = new EventRun(this.#bytes, this.#start);
@@ -70,7 +67,7 @@ export class EventRun implements Iterable<Event> {
     return run;
   }
 
-  /** Those of its last revision. */
+  /** The events of its last revision. */
   get ofLast(): EventRun {
     const run = new EventRun(this.#bytes, this.#lastStart);
     run.#end = this.#end;
@@ -97,13 +94,13 @@ function decodeEvent(at: Fields): Event {
   let prevKv: KeyValue | undefined;
   for (let count = 0; fields.next(); count++) {
     const isRepeated = (fields.no === 2 && kv !== undefined) || (fields.no === 3 && prevKv !== undefined);
-    if (count === MOST_OTHER_FIELDS || isRepeated) throw new Damaged('too-many-fields');
+    if (count === MAX_OTHER_FIELDS || isRepeated) throw new MalformedMessage('too-many-fields');
     if (fields.no === 1) type = fields.flag ? Event_EventType.DELETE : Event_EventType.PUT;
     else if (fields.no === 2) kv = decodeKeyValue(fields);
     else if (fields.no === 3) prevKv = decodeKeyValue(fields);
   }
   // Every event has its key.
-  if (!kv || kv.key.length === 0) throw new Damaged('no-key');
+  if (!kv || kv.key.length === 0) throw new MalformedMessage('no-key');
   return { $typeName: 'mvccpb.Event', type, kv, prevKv };
 }
 
@@ -116,7 +113,7 @@ function decodeKeyValue(at: Fields): KeyValue {
   let version = 0n;
   let lease = 0n;
   for (let count = 0; fields.next(); count++) {
-    if (count === MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    if (count === MAX_OTHER_FIELDS) throw new MalformedMessage('too-many-fields');
     switch (fields.no) {
       case 1:
         key = fields.view();

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Lineage } from '../links/lineage';
-import { Patience } from '../patience';
+import { Lineage } from '../client/lineage';
+import { AdaptiveTimeouts } from '../adaptive-timeouts';
 import { Lag } from './lag';
 
 it('a watch on a slow link is behind after a second and one round trip, until its member answers', () => {
@@ -8,7 +8,14 @@ it('a watch on a slow link is behind after a second and one round trip, until it
   onTestFinished(() => void vi.useRealTimers());
   const [lineage, ask, tell] = [new Lineage(), vi.fn(), vi.fn()];
   const confirm = () => Promise.resolve();
-  const lag = new Lag({ lineage, patience: new Patience(2000), covered: () => 5n, ask, confirm, tell });
+  const lag = new Lag({
+    lineage,
+    timeouts: new AdaptiveTimeouts(2000),
+    covered: () => 5n,
+    ask,
+    confirm,
+    tell,
+  });
   onTestFinished(() => lag.dispose());
 
   lineage.reached(8n);
@@ -26,7 +33,7 @@ it('a watch that falls further behind is not live when it reaches an old revisio
   onTestFinished(() => void vi.useRealTimers());
   const [lineage, ask, tell] = [new Lineage(), vi.fn(), vi.fn()];
   const confirm = () => Promise.resolve();
-  const lag = new Lag({ lineage, patience: new Patience(0), covered: () => 0n, ask, confirm, tell });
+  const lag = new Lag({ lineage, timeouts: new AdaptiveTimeouts(0), covered: () => 0n, ask, confirm, tell });
   onTestFinished(() => lag.dispose());
 
   for (let revision = 1n; revision <= 10n; revision++) {
@@ -44,7 +51,7 @@ it('a promise that is not sure does not count right after events, and later even
   onTestFinished(() => void vi.useRealTimers());
   const [lineage, ask, tell] = [new Lineage(), vi.fn(), vi.fn()];
   const confirm = () => Promise.resolve();
-  const lag = new Lag({ lineage, patience: new Patience(0), covered: () => 5n, ask, confirm, tell });
+  const lag = new Lag({ lineage, timeouts: new AdaptiveTimeouts(0), covered: () => 5n, ask, confirm, tell });
   onTestFinished(() => lag.dispose());
 
   lineage.reached(9n);

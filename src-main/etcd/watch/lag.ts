@@ -1,20 +1,20 @@
 import type { Disposable } from '../../base/lifecycle';
 import { DisposableStore } from '../../base/lifecycle';
 import { pause } from '../../base/live';
-import type { Lineage } from '../links/lineage';
-import type { Patience } from '../patience';
+import type { Lineage } from '../client/lineage';
+import type { AdaptiveTimeouts } from '../adaptive-timeouts';
 
 /**
  * A watch that lacks a known revision for this long asks its member for its progress. It is behind when the answer takes this
  * much longer than a round trip. Milliseconds.
  */
 const GRACE_MS = 500;
-/** While nobody could confirm what the cluster is said to have reached, that is tried again. Milliseconds. */
+/** How long to wait before retrying a confirming read that failed. Milliseconds. */
 const CONFIRM_AGAIN_MS = 5000;
 
 export interface LagOptions {
   readonly lineage: Lineage;
-  readonly patience: Patience;
+  readonly timeouts: AdaptiveTimeouts;
   /** The revision up to which everything has arrived. */
   readonly covered: () => bigint;
   /** Asks the member for its progress. */
@@ -28,8 +28,8 @@ export interface LagOptions {
 }
 
 /**
- * Notices when an open watch does not bring what the cluster is known to have. That may be no more than what one member
- * claims, so a watch that is behind has it confirmed by a read.
+ * Detects that an open watch is behind the cluster's known revision. That revision may be only one member's claim, so a
+ * linearizable read confirms it.
  */
 export class Lag implements Disposable {
   readonly #options: LagOptions;
@@ -41,7 +41,7 @@ export class Lag implements Disposable {
   #behind = false;
   #wasBehind: boolean;
   #confirming = new AbortController();
-  /** What the member says it has sent, which counts here even where it is not certain. */
+  /** The revision of the member's last progress notification, reliable or not. */
   #promised = 0n;
   #eventsAt = -Infinity;
 
@@ -54,7 +54,9 @@ export class Lag implements Disposable {
     this.#look();
   }
 
-  /** The member sent events, from that revision on. They disprove a promise that it had sent them already. */
+  /**
+   * The member sent events, from that revision on. They disprove an earlier progress notification that covered them.
+   */
   heardEvents(first: bigint): void {
     this.#eventsAt = performance.now();
     if (first <= this.#promised) this.#promised = 0n;
@@ -62,8 +64,8 @@ export class Lag implements Disposable {
   }
 
   /**
-   * The member says that it has sent everything up to `promised`, or 0. A promise that is not sure does not count right after events,
-   * because more of them may follow.
+   * The member says that it has sent everything up to `promised`, or 0. An unreliable notification does not count right
+   * after events, because more of them may follow.
    */
   heard(promised: bigint, isSure = true): void {
     const counts = isSure || performance.now() - this.#eventsAt >= GRACE_MS;
@@ -77,7 +79,7 @@ export class Lag implements Disposable {
 
   #look(): void {
     const { newest } = this.#options.lineage;
-    // What it waited for was not true.
+    // The target revision turned out to be a wrong claim.
     if (newest < this.#target) this.#arrived();
     if (this.#timer || this.#behind || this.#isThere(newest)) return;
     this.#target = newest;
@@ -86,7 +88,7 @@ export class Lag implements Disposable {
   }
 
   #wait(): void {
-    const travelMs = this.#hasAsked ? this.#options.patience.roundTripMs : 0;
+    const travelMs = this.#hasAsked ? this.#options.timeouts.roundTripMs : 0;
     this.#timer = setTimeout(() => this.#due(), GRACE_MS + travelMs);
   }
 
@@ -108,7 +110,7 @@ export class Lag implements Disposable {
 
   /** Moves the target along, a second behind the cluster. Otherwise a watch that falls ever further behind would count as live at each old target. */
   #trail(): void {
-    const { lineage, patience, ask } = this.#options;
+    const { lineage, timeouts, ask } = this.#options;
     const { newest } = lineage;
     if (newest > this.#target) ask();
     this.#timer = setTimeout(
@@ -116,7 +118,7 @@ export class Lag implements Disposable {
         this.#target = newest < lineage.newest ? newest : lineage.newest;
         this.#trail();
       },
-      2 * GRACE_MS + patience.roundTripMs,
+      2 * GRACE_MS + timeouts.roundTripMs,
     );
   }
 

@@ -6,13 +6,13 @@ import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import type { Log } from '../../base/log';
-import { Backoff, refusedWait, restAfter } from '../../base/pace/backoff';
-import { rest } from '../../base/pace/rest';
+import { Backoff, refusalBackoffMs, cooldownMs } from '../../base/scheduling/backoff';
+import { sleepUntilWoken } from '../../base/scheduling/sleep';
 import { readSmallRange, type SmallRange } from '../calls/small-range';
 import { asFailure } from '../failures';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
-import type { CallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
+import type { CallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
 import { WatchSession } from './watch';
 import { checkHistory } from './watch-start';
 
@@ -20,10 +20,10 @@ import { checkHistory } from './watch-start';
  * What a mirror holds at most: keys, their size with their values, and the size of one key. Its text can be four times as long,
  * and V8 hashes a text above 16,383 characters by its length alone.
  */
-const MOST = { keys: 1000, kib: 1024, keyKib: 2 };
-const BOUNDS = { keys: MOST.keys, bytes: MOST.kib * 1024, pages: { first: 16, most: MOST.keys } };
+const LIMITS = { keys: 1000, kib: 1024, keyKib: 2 };
+const BOUNDS = { keys: LIMITS.keys, bytes: LIMITS.kib * 1024, pages: { first: 16, max: LIMITS.keys } };
 /** The longest rest before a range that was too large is read again. Milliseconds. */
-const LONGEST_REST_MS = 5 * 60_000;
+const MAX_REST_MS = 5 * 60_000;
 
 type Pair = Pick<KeyValue, 'key' | 'value'>;
 
@@ -41,7 +41,7 @@ export interface MirrorFollower {
 /** Reads a small range, now or at `revision`. PREFIX_TOO_LARGE, and as `range` fails. */
 export async function readKeys(client: EtcdClient, of: SmallRange, options?: CallOptions) {
   const read = await readSmallRange(client, of, BOUNDS, options);
-  if (!read) throw new Failure('PREFIX_TOO_LARGE', MOST);
+  if (!read) throw new Failure('PREFIX_TOO_LARGE', LIMITS);
   const { kvs, bytes, revision } = read;
   refuseTooMuch(kvs);
   return { keys: new Map(kvs.map((kv) => [toText(kv.key), copyOf(kv)])), bytes, revision };
@@ -50,7 +50,7 @@ export async function readKeys(client: EtcdClient, of: SmallRange, options?: Cal
 /** PREFIX_TOO_LARGE when a mirror cannot hold these keys. */
 export function refuseTooMuch(kvs: readonly Pair[]): void {
   const bytes = kvs.reduce((sum, kv) => sum + sizeOf(kv), 0);
-  if (isTooMuch(kvs.length, bytes) || kvs.some(hasLongKey)) throw new Failure('PREFIX_TOO_LARGE', MOST);
+  if (isTooMuch(kvs.length, bytes) || kvs.some(hasLongKey)) throw new Failure('PREFIX_TOO_LARGE', LIMITS);
 }
 
 /**
@@ -121,9 +121,10 @@ export class Mirror implements Disposable {
       }
       const code = this.failure?.code;
       const restMs =
-        code === 'PREFIX_TOO_LARGE' ? Math.min(restAfter(performance.now() - startedAt), LONGEST_REST_MS) : 0;
-      const waitMs = code && isLasting(code) ? Math.max(refusedWait(refusals++), restMs) : backoff.next();
-      await rest(waitMs, signal, (wake) => this.#client.onReconnect(wake));
+        code === 'PREFIX_TOO_LARGE' ? Math.min(cooldownMs(performance.now() - startedAt), MAX_REST_MS) : 0;
+      const waitMs =
+        code && isLasting(code) ? Math.max(refusalBackoffMs(refusals++), restMs) : backoff.next();
+      await sleepUntilWoken(waitMs, signal, (wake) => this.#client.onReconnect(wake));
     }
   }
 
@@ -146,7 +147,7 @@ export class Mirror implements Disposable {
         const partialBytes = partial.reduce((sum, { kv }) => sum + sizeOf(kv), 0);
         if (isOver || !this.#apply(whole, session.resumedAt) || isTooMuch(partial.length, partialBytes))
           end();
-        else this.#listeners.tell();
+        else this.#listeners.emit();
       };
       const reconnects = this.#client.onReconnect(end);
       const listener = { events, gap: end, uncertain: end, wentBack: end };
@@ -193,11 +194,11 @@ export class Mirror implements Disposable {
     if (this.#ended.signal.aborted) return;
     this.isLive = isLive;
     this.failure = failure;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }
 
-/** Whether another try will not help soon. */
+/** Whether the failure will last, so that a quick retry is useless. */
 function isLasting(code: FailureCode): boolean {
   return isAccessDenied(code) || code === 'PREFIX_TOO_LARGE' || code === 'ANSWER_TOO_LARGE';
 }
@@ -207,7 +208,7 @@ function isTooMuch(keys: number, bytes: number): boolean {
 }
 
 function hasLongKey({ key }: Pair): boolean {
-  return key.length > MOST.keyKib * 1024;
+  return key.length > LIMITS.keyKib * 1024;
 }
 
 function sizeOf(kv: Pair | null | undefined): number {

@@ -2,7 +2,7 @@ import { Failure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
-import type { EtcdClient } from '../links/client';
+import type { EtcdClient } from '../client/client';
 import { linkedAbort } from '../signals';
 import { WatchSession } from './watch';
 
@@ -40,8 +40,8 @@ export async function oldestRevision(
 }
 
 /**
- * The error of a read at `revision`, which names the oldest revision that can be read if that one was compacted. Costs
- * what `oldestRevision` costs then, else nothing.
+ * Adds the oldest readable revision to the error of a read at a compacted `revision`, at the cost of `oldestRevision`.
+ * Returns other errors unchanged.
  */
 export async function namingOldest(
   client: EtcdClient,

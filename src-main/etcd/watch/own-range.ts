@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 
-/** No real key continues with so many equal bytes. */
+/** No real key continues with this many equal bytes. */
 const RUN = 256;
 
 /** The end of a range that is almost the same as another one. */

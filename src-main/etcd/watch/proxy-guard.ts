@@ -3,8 +3,8 @@ import type { Disposable } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import { range } from '../calls/kv';
 import { asFailure } from '../failures';
-import type { EtcdClient } from '../links/client';
-import type { EndpointLink } from '../links/endpoint-link';
+import type { EtcdClient } from '../client/client';
+import type { Upstream } from '../client/upstream';
 import { ProxyHistory } from './proxy-history';
 import { gotNoAnswer } from './watch-start';
 
@@ -33,17 +33,17 @@ export class ProxyGuard {
    */
   constructor(
     private readonly client: EtcdClient,
-    private readonly link: EndpointLink,
+    private readonly upstream: Upstream,
     private readonly key: Uint8Array,
     private readonly openCopy: (heard: () => void) => Disposable,
     private readonly signal: AbortSignal,
   ) {
-    this.#history = ProxyHistory.of(client, link, key, signal);
+    this.#history = ProxyHistory.of(client, upstream, key, signal);
   }
 
   /** Whether the last few probes found no leader. The proxy keeps the stream open all the same. */
   get lacksLeader(): boolean {
-    return this.link.probesWithoutLeader >= LEADERLESS_PROBES;
+    return this.upstream.probesWithoutLeader >= LEADERLESS_PROBES;
   }
 
   /** Whether a response with that revision in its header must wait for `check`. */
@@ -58,7 +58,7 @@ export class ProxyGuard {
   async check(revision: bigint, next: bigint): Promise<Finding> {
     if (revision > this.#history.checkedUpTo && !(await this.#history.check(this.key))) return 'unanswered';
     this.#checkedUpTo = this.#history.checkedUpTo;
-    return next > 1n && losesDeletions(this.link.version) ? this.#checkDeletions(next) : 'sound';
+    return next > 1n && losesDeletions(this.upstream.version) ? this.#checkDeletions(next) : 'sound';
   }
 
   /**

@@ -1,9 +1,9 @@
-import { Allowance } from '../../base/allowance';
+import { RateLimiter } from '../../base/rate-limiter';
 import { pause } from '../../base/live';
 import { fromOwnStore } from '../calls/kv';
 import { KV } from '../gen/kv_pb';
-import type { EtcdClient } from '../links/client';
-import type { EndpointLink } from '../links/endpoint-link';
+import type { EtcdClient } from '../client/client';
+import type { Upstream } from '../client/upstream';
 import { checkLandmarks, smallRead } from './watch-start';
 
 /** How many checks may run back to back, and the pause before each further one, in milliseconds. */
@@ -13,15 +13,15 @@ const [READS_AT_ONCE, READ_EVERY_MS] = [100, 5];
 /** How often the history is checked whether or not events arrive. Milliseconds. */
 const POLL_MS = 3000;
 
-const open = new WeakMap<EndpointLink, ProxyHistory>();
+const open = new WeakMap<Upstream, ProxyHistory>();
 
 /**
  * Checks the landmarks through one gRPC proxy, once for all watches there: a tree can have a hundred. It tells the client's
  * lineage when the history has changed.
  */
 export class ProxyHistory {
-  readonly #checks = new Allowance(CHECKS_AT_ONCE, CHECK_EVERY_MS);
-  readonly #reads = new Allowance(READS_AT_ONCE, READ_EVERY_MS);
+  readonly #checks = new RateLimiter(CHECKS_AT_ONCE, CHECK_EVERY_MS);
+  readonly #reads = new RateLimiter(READS_AT_ONCE, READ_EVERY_MS);
   readonly #ended = new AbortController();
   #users = 0;
   #checked = { epoch: -1, upTo: 0n };
@@ -31,20 +31,20 @@ export class ProxyHistory {
 
   private constructor(
     private readonly client: EtcdClient,
-    private readonly link: EndpointLink,
+    private readonly upstream: Upstream,
     private key: Uint8Array,
   ) {
     void this.#poll();
   }
 
   /** Returns the link's shared instance, which runs until every caller's signal has aborted. */
-  static of(client: EtcdClient, link: EndpointLink, key: Uint8Array, signal: AbortSignal): ProxyHistory {
-    const history = open.get(link) ?? new ProxyHistory(client, link, key);
-    open.set(link, history);
+  static of(client: EtcdClient, upstream: Upstream, key: Uint8Array, signal: AbortSignal): ProxyHistory {
+    const history = open.get(upstream) ?? new ProxyHistory(client, upstream, key);
+    open.set(upstream, history);
     history.#users++;
     signal.addEventListener('abort', () => {
       if (--history.#users > 0) return;
-      open.delete(link);
+      open.delete(upstream);
       history.#ended.abort();
     });
     return history;
@@ -73,7 +73,7 @@ export class ProxyHistory {
   }
 
   async #run(): Promise<boolean> {
-    const { client, link } = this;
+    const { client, upstream } = this;
     const { signal } = this.#ended;
     const restMs = this.#checks.spend();
     if (restMs > 0) await pause(restMs, signal);
@@ -81,8 +81,8 @@ export class ProxyHistory {
     // The landmarks may be compacted, or there may be none. So an extra read gets the cluster's revision.
     const request = { key: this.key, keysOnly: true, ...fromOwnStore() };
     const [failure, now] = await Promise.all([
-      checkLandmarks(client, link, signal),
-      link.channel.unary(KV.method.range, request, smallRead(client, signal)).catch(() => null),
+      checkLandmarks(client, upstream, signal),
+      upstream.channel.unary(KV.method.range, request, smallRead(client, signal)).catch(() => null),
     ]);
     if (failure) return false;
     this.#checked = { epoch: client.lineage.epoch, upTo: now?.header?.revision ?? client.lineage.newest };

@@ -1,8 +1,8 @@
 import { create } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { RangeResponseSchema } from '../gen/kv_pb';
-import { EtcdChannel } from '../links/channel';
-import { EndpointLink } from '../links/endpoint-link';
+import { EtcdChannel } from '../client/channel';
+import { Upstream } from '../client/upstream';
 import { SkipGuard } from './skip-guard';
 import type { WatchAnswer } from './watch-response';
 
@@ -19,13 +19,13 @@ const responseAt = (revision: bigint): WatchAnswer => ({
 });
 
 it('one proof covers all responses that the member had made by then, so a slow link costs few round trips', async () => {
-  const link = new EndpointLink(new EtcdChannel('http://127.0.0.1:1'), Date.now, vi.fn());
-  onTestFinished(() => link.dispose());
-  vi.spyOn(link, 'version', 'get').mockReturnValue('3.4.23');
-  vi.spyOn(link.channel, 'unary').mockResolvedValue(
+  const upstream = new Upstream(new EtcdChannel('http://127.0.0.1:1'), Date.now, vi.fn());
+  onTestFinished(() => upstream.dispose());
+  vi.spyOn(upstream, 'version', 'get').mockReturnValue('3.4.23');
+  vi.spyOn(upstream.channel, 'unary').mockResolvedValue(
     create(RangeResponseSchema, { header: { revision: 1000n } }),
   );
-  const guard = new SkipGuard(link, Uint8Array.of(1));
+  const guard = new SkipGuard(upstream, Uint8Array.of(1));
   const provenAt: bigint[] = [];
   for (let revision = 1n; revision <= 1000n; revision++) {
     if (!guard.doubts(responseAt(revision), revision)) continue;

@@ -2,7 +2,7 @@ import { hidesCompactions } from '@shared/etcd/known-bugs';
 import { isFailure } from '../../base/failure';
 import { fromOwnStore } from '../calls/kv';
 import { KV } from '../gen/kv_pb';
-import type { EndpointLink } from '../links/endpoint-link';
+import type { Upstream } from '../client/upstream';
 import type { WatchAnswer } from './watch-response';
 
 /** Fewer responses than the 128 that etcd queues for a watch. */
@@ -22,7 +22,7 @@ export class SkipGuard {
   #provenAt = 0n;
 
   constructor(
-    private readonly link: EndpointLink,
+    private readonly upstream: Upstream,
     private readonly key: Uint8Array,
   ) {}
 
@@ -32,17 +32,17 @@ export class SkipGuard {
     // The answer to a progress request may not have gone through the queue.
     if (!isRequested) this.#run++;
     if (!hadRun || canceled || revision < this.#provenAt) return false;
-    return (!events || events.first > next) && hidesCompactions(this.link.version);
+    return (!events || events.first > next) && hidesCompactions(this.upstream.version);
   }
 
   /** Whether it is proven that nothing was skipped. Reads one key at the member, which needs no leader. Never fails. */
   async prove(next: bigint, signal: AbortSignal): Promise<boolean> {
-    const { link, key } = this;
+    const { upstream, key } = this;
     const request = { key, revision: next, keysOnly: true, ...fromOwnStore() };
-    const options = { signal, deadlineMs: link.patience.answerMs(READ_MS), stretches: true };
+    const options = { signal, deadlineMs: upstream.timeouts.answerMs(READ_MS), extendsDeadline: true };
     this.#run = 0;
     try {
-      const { header } = await link.channel.unary(KV.method.range, request, options);
+      const { header } = await upstream.channel.unary(KV.method.range, request, options);
       this.#provenAt = header?.revision ?? 0n;
       return true;
     } catch (error) {

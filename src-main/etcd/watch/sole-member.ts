@@ -3,7 +3,9 @@ import { pause } from '../../base/live';
 import { asFailure } from '../failures';
 import { gotNoAnswer } from './watch-start';
 
-/** A member whose revision stands still for this long must show that it is current. Milliseconds. */
+/**
+ * When a member's revision does not change for this long, a linearizable read checks that it is current. Milliseconds.
+ */
 const STILL_MS = 5000;
 
 export interface SoleMember {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Lineage } from '../links/lineage';
+import { Lineage } from '../client/lineage';
 import { UnfinishedRevision } from './unfinished-revision';
 
 it('the responses that the watches of a connection work on share 512 MiB', () => {

@@ -1,15 +1,14 @@
 import type { Disposable } from '../../base/lifecycle';
-import { ANSWERS_MIB, LEAST_PART_KIB } from '../limits';
-import type { Lineage } from '../links/lineage';
+import { ANSWERS_MIB, MIN_PART_KIB } from '../limits';
+import type { Lineage } from '../client/lineage';
 import type { WatchAnswer } from './watch-response';
 
-/** Those of the watches that a connection has, by what its endpoints share. */
+/** The unfinished revisions of each connection's watches, keyed by the connection's lineage. */
 const unfinished = new WeakMap<Lineage, Set<UnfinishedRevision>>();
 
 /**
- * What has arrived of a revision that is sent in parts. It is handed out as a whole, so its parts stay in memory until the
- * last. All watches of a connection share the room for them, and for the responses that they are working on. One that leaves makes
- * room for the others.
+ * Accounts for the memory of a revision that arrives in fragments, which are held until the last one. All watches of a
+ * connection share one limit for fragments and for the responses that they are processing.
  */
 export class UnfinishedRevision implements Disposable {
   readonly #all: Set<UnfinishedRevision>;
@@ -22,7 +21,7 @@ export class UnfinishedRevision implements Disposable {
     unfinished.set(lineage, this.#all.add(this));
   }
 
-  /** Counts a response of so many bytes until `taken`. Returns whether there is room for it. */
+  /** Counts a response of this many bytes until `taken`. Returns whether there is room for it. */
   take(bytes: number): boolean {
     this.#taking = bytes;
     return this.#fits;
@@ -38,7 +37,7 @@ export class UnfinishedRevision implements Disposable {
     if (!fragment || events.last !== this.#revision) this.#bytes = 0;
     this.#revision = events.last;
     if (!fragment) return true;
-    this.#bytes += Math.max(events.size, LEAST_PART_KIB * 2 ** 10);
+    this.#bytes += Math.max(events.size, MIN_PART_KIB * 2 ** 10);
     this.#taking = 0;
     return this.#fits;
   }

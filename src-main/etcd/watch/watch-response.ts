@@ -1,8 +1,8 @@
-import { shown } from '../../base/large-parts';
-import { Damaged, Fields } from '../fields';
+import { truncated } from '../../base/bytes/truncate';
+import { MalformedMessage, Fields } from '../fields';
 import { Watch } from '../gen/watch_pb';
-import { MOST_OTHER_FIELDS } from '../limits';
-import { decodedHeader, undecoded } from '../links/answer';
+import { MAX_OTHER_FIELDS } from '../limits';
+import { decodedHeader, undecoded } from '../client/answer';
 import { EventRun, EVENTS } from './event-run';
 
 /**
@@ -12,7 +12,7 @@ import { EventRun, EVENTS } from './event-run';
  */
 export const watchCall = { ...Watch.method.watch, output: undecoded() };
 
-/** What a member says to a watch. */
+/** A decoded watch response. */
 export interface WatchAnswer {
   /** The revision in the header: what the member has reached, or 0. */
   readonly revision: bigint;
@@ -35,7 +35,7 @@ const text = new TextDecoder();
 /** More than is shown of a reason. Decoding all of 200 MB would block the event loop for seconds. */
 const REASON_BYTES = 2048;
 
-/** Reads a response, field by field; the work may rest after each. Throws Damaged. */
+/** Reads a response, and yields after each field so that the caller can pause. Throws MalformedMessage. */
 export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
   let revision = 0n;
   let clusterId = 0n;
@@ -49,7 +49,7 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
   let events: EventRun | null = null;
   let others = 0;
   for (let start = 0; fields.next(); start = fields.end) {
-    if (fields.no !== EVENTS && ++others > MOST_OTHER_FIELDS) throw new Damaged('too-many-fields');
+    if (fields.no !== EVENTS && ++others > MAX_OTHER_FIELDS) throw new MalformedMessage('too-many-fields');
     switch (fields.no) {
       case 1:
         ({ revision, clusterId } = decodedHeader(fields.view()));
@@ -67,7 +67,7 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
         compactRevision = fields.int64;
         break;
       case 6:
-        cancelReason = shown(text.decode(fields.view().subarray(0, REASON_BYTES)));
+        cancelReason = truncated(text.decode(fields.view().subarray(0, REASON_BYTES)));
         break;
       case 7:
         fragment = fields.flag;

@@ -3,10 +3,10 @@ import type { KeyRange } from '@shared/contract/keys';
 import { type Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { asFailure } from '../failures';
-import type { ChannelCallOptions } from '../links/call-options';
-import type { EtcdClient } from '../links/client';
-import type { EndpointLink } from '../links/endpoint-link';
-import { verdictOf } from '../verdict';
+import type { ChannelCallOptions } from '../client/call-options';
+import type { EtcdClient } from '../client/client';
+import type { Upstream } from '../client/upstream';
+import { retryVerdictOf } from '../retry-verdict';
 import { fromOwnStore, range } from '../calls/kv';
 import { KV } from '../gen/kv_pb';
 import { isOverLimit } from '../calls/value-pages';
@@ -60,7 +60,7 @@ const KEYS_BYTES = 2 ** 20;
 
 /** Options for reading one key and at most a short value from a member's own store. */
 export function smallRead(client: EtcdClient, signal: AbortSignal): ChannelCallOptions {
-  return { signal, deadlineMs: client.limitMs(LANDMARK_MS), stretches: true, mostBytes: LANDMARK_BYTES };
+  return { signal, deadlineMs: client.limitMs(LANDMARK_MS), extendsDeadline: true, maxBytes: LANDMARK_BYTES };
 }
 
 /**
@@ -70,7 +70,7 @@ export function smallRead(client: EtcdClient, signal: AbortSignal): ChannelCallO
  */
 export async function checkLandmarks(
   client: EtcdClient,
-  link: EndpointLink,
+  upstream: Upstream,
   signal: AbortSignal,
   landmarks = client.lineage.landmarks,
 ): Promise<Failure | null> {
@@ -81,7 +81,7 @@ export async function checkLandmarks(
   const checks = landmarks.map(async (landmark) => {
     const { kind, key, value, modRevision: revision } = landmark;
     const read = (keysOnly: boolean, at = revision) =>
-      link.channel.unary(KV.method.range, { key, revision: at, keysOnly, ...fromOwnStore() }, options);
+      upstream.channel.unary(KV.method.range, { key, revision: at, keysOnly, ...fromOwnStore() }, options);
     const answer = await read(!value)
       .catch((error: unknown) => {
         // No landmark has such a long value. A read of the key alone gets the header that `lacks` needs.
@@ -118,7 +118,7 @@ export async function checkKeys(
 ): Promise<void> {
   const asked = client.lineage.ask();
   const request = { ...at, keysOnly: true, limit: BigInt(keys.length + 1) };
-  const answer = await range(client, request, { signal, mostBytes: KEYS_BYTES }).catch(() => null);
+  const answer = await range(client, request, { signal, maxBytes: KEYS_BYTES }).catch(() => null);
   // A server that ignores the revision proves nothing either.
   if (!answer?.header || answer.kvs.some(({ modRevision }) => modRevision > at.revision)) return;
   const { kvs, header } = answer;
@@ -148,14 +148,14 @@ export async function untilCaughtUp(
 
 /** Whether a read failed without etcd's own answer, and so proves nothing. */
 export function gotNoAnswer(failure: Failure): boolean {
-  return ['unclear', 'elsewhere'].includes(verdictOf(failure));
+  return ['unclear', 'elsewhere'].includes(retryVerdictOf(failure));
 }
 
 /** As `checkLandmarks`, at any member. Call it before a listing or a new watch, which replace the landmarks. Fails as `range` does. */
 export async function checkHistory(client: EtcdClient, signal?: AbortSignal): Promise<void> {
   if (client.lineage.landmarks.length === 0) return;
-  const check = async (link: EndpointLink, attempt: AbortSignal) => {
-    const failure = await checkLandmarks(client, link, attempt);
+  const check = async (upstream: Upstream, attempt: AbortSignal) => {
+    const failure = await checkLandmarks(client, upstream, attempt);
     if (failure) throw failure;
   };
   await client.readAtOne('Range', check, signal);

@@ -3,8 +3,8 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
 import { isOversized } from '@shared/contract/watch';
 import { losesDeletions } from '@shared/etcd/known-bugs';
-import { Backoff, refusedWait } from '../../base/pace/backoff';
-import { rest, type Waker } from '../../base/pace/rest';
+import { Backoff, refusalBackoffMs } from '../../base/scheduling/backoff';
+import { sleepUntilWoken, type Waker } from '../../base/scheduling/sleep';
 import { causeText, errorText, type Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
@@ -13,18 +13,18 @@ import type { Log } from '../../base/log';
 import { asFailure } from '../failures';
 import type { Event } from '../gen/mvcc_pb';
 import type { WatchCreateRequest_FilterType } from '../gen/watch_pb';
-import type { EtcdClient } from '../links/client';
-import type { EndpointLink } from '../links/endpoint-link';
-import type { Landmark, WentBack } from '../links/lineage';
+import type { EtcdClient } from '../client/client';
+import type { Upstream } from '../client/upstream';
+import type { Landmark, WentBack } from '../client/lineage';
 import { EventAssembler } from './event-assembler';
-import { handOut } from './hand-out';
+import { deliverEvents } from './deliver-events';
 import { range } from '../calls/kv';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
 import { ProxyGuard } from './proxy-guard';
 import { checkAhead, checkLandmarks, hasSoleMember, startIsCertain, untilCaughtUp } from './watch-start';
 import type { WatchAnswer } from './watch-response';
-import { isSurePromise, watchAt } from './watch-stay';
+import { isReliableProgress, watchAt } from './watch-attempt';
 
 export interface WatchRange {
   readonly key: Uint8Array;
@@ -90,9 +90,9 @@ export class WatchSession implements Disposable {
   readonly #ended = new AbortController();
   readonly #stalls = { count: 0 };
   readonly #histories: Disposable;
-  /** Ends the stay at a member. */
-  #staying = new AbortController();
-  /** Whether large revisions are asked for in parts, since one was too large as a whole. */
+  /** Ends the attempt at a member. */
+  #attempting = new AbortController();
+  /** Whether to request fragments, which is switched on after a revision was too large for one response. */
   #inParts = false;
   /** The landmarks when it was interrupted; null while it is not. A listing may replace the lineage's own with those of another history. */
   #leftAt: readonly Landmark[] | null = null;
@@ -103,7 +103,7 @@ export class WatchSession implements Disposable {
   #mayOwnRange = true;
   /** A watch can be behind before it counts as open, and stays behind when it starts again. */
   #behind: bigint | null = null;
-  /** The check of the stay's start, while it runs. */
+  /** The check of the attempt's start, while it runs. */
   #opening: { readonly caughtUp: AbortController; readonly done: Promise<void> } | null = null;
 
   constructor(client: EtcdClient, range: WatchRange, listener: WatchListener, log: Log) {
@@ -135,7 +135,7 @@ export class WatchSession implements Disposable {
   dispose(): void {
     void this.#histories.dispose();
     this.#ended.abort();
-    this.#staying.abort();
+    this.#attempting.abort();
   }
 
   /** Continues in the other history. */
@@ -146,21 +146,21 @@ export class WatchSession implements Disposable {
     if (next === 0n) return;
     this.#log.warn('a watch continues in another history', { next: String(next), revision: String(told.to) });
     this.#assembler.skipTo(told.to + 1n);
-    this.#staying.abort();
+    this.#attempting.abort();
     this.#listener.wentBack(told);
   }
 
   async #run(): Promise<void> {
     const { signal } = this.#ended;
-    let avoid: EndpointLink | null = null;
+    let avoid: Upstream | null = null;
     const backoff = new Backoff();
     let refusals = 0;
     while (!signal.aborted) {
-      const { link, failure } = await this.#stay(avoid);
+      const { upstream, failure } = await this.#attempt(avoid);
       this.#assembler.cut();
       this.#leftAt = failure && (this.#leftAt ?? this.#client.lineage.landmarks);
       if (this.#ended.signal.aborted || this.#client.disposed) return;
-      avoid = failure ? link : null;
+      avoid = failure ? upstream : null;
       const mayFitInParts = failure?.code === 'ANSWER_TOO_LARGE' && !this.#inParts;
       const isHopeless = failure !== null && isOversized(failure.code) && !mayFitInParts;
       if (mayFitInParts) this.#inParts = true;
@@ -179,7 +179,7 @@ export class WatchSession implements Disposable {
           this.#log.info('a watch has ended', told);
           this.#state.value = state;
         }
-        await this.#mended(isHopeless ? null : refusedWait(refusals));
+        await this.#untilRetry(isHopeless ? null : refusalBackoffMs(refusals));
         avoid = null;
         continue;
       }
@@ -190,7 +190,7 @@ export class WatchSession implements Disposable {
   }
 
   /** Resolves when a refused watch may be tried again: when the client reconnects, or after `waitMs`. Each try costs one refused call. */
-  #mended(waitMs: number | null): Promise<void> {
+  #untilRetry(waitMs: number | null): Promise<void> {
     const reconnects: Waker = (wake) =>
       this.#client.onReconnect(() => {
         this.#state.value = { kind: 'connecting', failure: null };
@@ -198,15 +198,15 @@ export class WatchSession implements Disposable {
       });
     // Another history may have other users and roles.
     const histories: Waker = (wake) => this.#client.lineage.onWentBack(wake);
-    return rest(waitMs, this.#ended.signal, reconnects, ...(waitMs === null ? [] : [histories]));
+    return sleepUntilWoken(waitMs, this.#ended.signal, reconnects, ...(waitMs === null ? [] : [histories]));
   }
 
   /** Watches at one member until that ends. Without a failure, the watch restarts at once. */
-  async #stay(avoid: EndpointLink | null): Promise<{ link: EndpointLink | null; failure: Failure | null }> {
-    let link: EndpointLink | null = null;
+  async #attempt(avoid: Upstream | null): Promise<{ upstream: Upstream | null; failure: Failure | null }> {
+    let upstream: Upstream | null = null;
     try {
       const found = await this.#client.pick(avoid ? { avoid } : {});
-      link = found;
+      upstream = found;
       const isProxy = await leadsToProxy(found);
       const isInThePast = this.revision !== null && this.revision < this.#client.lineage.newest;
       if (this.#leftAt || isInThePast) {
@@ -215,12 +215,12 @@ export class WatchSession implements Disposable {
         const failure =
           (await checkLandmarks(this.#client, found, signal, landmarks)) ??
           (this.#leftAt && (await untilCaughtUp(this.#client, this.#range.key, signal)));
-        if (failure) return { link, failure };
+        if (failure) return { upstream, failure };
       }
-      if (this.#ended.signal.aborted) return { link, failure: null };
-      this.#staying = new AbortController();
+      if (this.#ended.signal.aborted) return { upstream, failure: null };
+      this.#attempting = new AbortController();
       this.#opening = null;
-      const { signal } = this.#staying;
+      const { signal } = this.#attempting;
       const { key, rangeEnd = new Uint8Array(0), prevKv = false, filters = [] } = this.#range;
       const own = isProxy && this.#mayOwnRange ? ownEnd(key, rangeEnd) : { rangeEnd };
       const startRevision = this.#assembler.next;
@@ -228,7 +228,7 @@ export class WatchSession implements Disposable {
       const openCopy = (heard: () => void) => this.#openCopy(heard);
       const guard = isProxy ? new ProxyGuard(this.#client, found, key, openCopy, signal) : null;
       const failure = await watchAt({
-        link: found,
+        upstream: found,
         proxy: guard,
         // etcd takes a time that grows with the square of a revision's events to send it in parts: 70 s for 300,000.
         request: {
@@ -251,14 +251,14 @@ export class WatchSession implements Disposable {
         behind: (revision) => this.#tellBehind(revision),
         signal,
       });
-      if (failure?.code !== 'PERMISSION_DENIED') return { link, failure };
+      if (failure?.code !== 'PERMISSION_DENIED') return { upstream, failure };
       this.#mayOwnRange = !own.isWider;
-      return { link, failure: own.isWider ? null : failure };
+      return { upstream, failure: own.isWider ? null : failure };
     } catch (error) {
-      return { link, failure: asFailure(error) };
+      return { upstream, failure: asFailure(error) };
     } finally {
-      // A check of this stay's start may still run.
-      this.#staying.abort();
+      // A check of this attempt's start may still run.
+      this.#attempting.abort();
     }
   }
 
@@ -279,26 +279,26 @@ export class WatchSession implements Disposable {
   }
 
   /** A member took the watch. What may be missing at its start is told before the watch counts as open, and before any event. */
-  #open(link: EndpointLink, start: bigint, reached: bigint): void {
-    const staying = this.#staying;
-    const { signal } = staying;
+  #open(upstream: Upstream, start: bigint, reached: bigint): void {
+    const attempting = this.#attempting;
+    const { signal } = attempting;
     const open = () => {
       if (!signal.aborted)
-        this.#state.value = { kind: 'open', endpoint: link.endpoint, behind: this.#behind };
+        this.#state.value = { kind: 'open', endpoint: upstream.endpoint, behind: this.#behind };
     };
     const watch = { key: this.#range.key, start, reached, signal };
     checkAhead(this.#client, watch).catch((error: unknown) => {
       if (!signal.aborted)
         this.#log.info('the start of a watch could not be verified', { error: errorText(error) });
     });
-    if (start <= 1n || start > reached || !losesDeletions(link.version)) {
+    if (start <= 1n || start > reached || !losesDeletions(upstream.version)) {
       open();
       return;
     }
     const caughtUp = new AbortController();
     const done = startIsCertain(this.#client, watch, caughtUp.signal).then((isCertain) => {
-      if (isCertain === null) staying.abort();
-      // A stay that has ended has taken nothing, so the next one checks the same start.
+      if (isCertain === null) attempting.abort();
+      // An attempt that has ended has taken nothing, so the next one checks the same start.
       if (signal.aborted) return;
       this.#opening = null;
       if (!isCertain) this.#tellUncertain(start);
@@ -316,7 +316,7 @@ export class WatchSession implements Disposable {
   /** True when the watch must start again: the next revisions were compacted, or the guard got no answer. */
   *#take(
     response: WatchAnswer,
-    link: EndpointLink,
+    upstream: Upstream,
     start: bigint,
     guard: ProxyGuard | null,
   ): Generator<unknown, boolean> {
@@ -333,7 +333,7 @@ export class WatchSession implements Disposable {
       this.#leftAt = null;
       if (assembler.next === 0n) this.#client.lineage.reached(revision);
       assembler.created(revision);
-      this.#open(link, start, revision);
+      this.#open(upstream, start, revision);
     }
     if (this.#opening && (events || !created)) {
       if (events) this.#opening.caughtUp.abort();
@@ -344,10 +344,15 @@ export class WatchSession implements Disposable {
       if (finding === 'unanswered') return true;
       if (finding === 'uncertain') this.#tellUncertain(assembler.next);
     }
-    const take = (batch: readonly Event[]) => this.#listener.events(batch, link.endpoint);
+    const take = (batch: readonly Event[]) => this.#listener.events(batch, upstream.endpoint);
     if (events)
-      yield* handOut(assembler.take(response), { client: this.#client, assembler, range: this.#range, take });
-    else if (!created && isSurePromise(response, link)) {
+      yield* deliverEvents(assembler.take(response), {
+        client: this.#client,
+        assembler,
+        range: this.#range,
+        take,
+      });
+    else if (!created && isReliableProgress(response, upstream)) {
       const before = assembler.next;
       assembler.progress(revision);
       if (assembler.next > before) this.#client.lineage.reached(assembler.next - 1n);

@@ -1,6 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { KeyGlance, SortColumn } from '@shared/contract/contents';
-import { Breather } from '../../base/pace/slices';
+import type { KeyPreview, SortColumn } from '@shared/contract/contents';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { Values } from '../../values/values';
@@ -13,11 +13,11 @@ export interface Decoding {
 }
 
 /** What a list shows of a key, with the given JSON fields. Secrets are masked. */
-export async function glanceOf(
+export async function keyPreviewOf(
   kv: KeyValue,
   paths: readonly string[],
   decoding: Decoding,
-): Promise<KeyGlance> {
+): Promise<KeyPreview> {
   const { values, connection, signal } = decoding;
   const [preview = { steps: [], line: '', fact: null }] = await values.previews(connection, [kv], signal);
   const [found] = paths.length > 0 ? await values.fields(connection, [kv], paths, signal) : [];
@@ -44,12 +44,12 @@ export async function eachCell(
   decoding: Decoding,
   take: (key: Uint8Array, cell: string | null) => void,
 ): Promise<void> {
-  const breather = new Breather();
+  const yielder = new EventLoopYielder();
   for (let from = 0; from < kvs.length; from += AT_ONCE) {
     const some = kvs.slice(from, from + AT_ONCE);
     const cells = await cellsOf(some, column, decoding);
     for (const [at, { key }] of some.entries()) take(key, cells[at] ?? null);
-    if (breather.isDue) await breather.breathe();
+    if (yielder.isDue) await yielder.yieldNow();
   }
 }
 

@@ -1,9 +1,9 @@
 import { startsWith } from '@shared/bytes';
 import { Failure, isFailure } from '../../base/failure';
 import { hasValue, putOperation, rangeOperation, txn, unchangedSince } from '../../etcd/calls/kv';
-import type { CallOptions } from '../../etcd/links/call-options';
-import type { EtcdClient } from '../../etcd/links/client';
-import type { Meant } from '../../etcd/meant';
+import type { CallOptions } from '../../etcd/client/call-options';
+import type { EtcdClient } from '../../etcd/client/client';
+import type { ExpectedCluster } from '../../etcd/expected-cluster';
 import type { ScanPage } from '../source/scan';
 import { namingKey } from './too-large';
 
@@ -46,9 +46,9 @@ export async function duplicate(
   { from, to, isInside = false, signal, progress }: Duplication,
 ): Promise<Duplicated> {
   let [done, copied] = [0, 0];
-  let meant: Meant | undefined;
+  let expected: ExpectedCluster | undefined;
   let different: Uint8Array | null = null;
-  let most = BATCH_KEYS;
+  let max = BATCH_KEYS;
   for await (const { kvs } of pages) {
     const originals = isInside ? kvs.filter(({ key }) => !startsWith(key, to)) : kvs;
     const copies = originals.map(({ key, value }) => ({
@@ -57,16 +57,16 @@ export async function duplicate(
     }));
     while (copies.length > 0) {
       if (signal.aborted) throw new Failure('CANCELLED', { action: 'duplicateFolder' });
-      const batch = firstBatch(copies, most);
+      const batch = firstBatch(copies, max);
       let created: readonly Pair[];
       try {
-        created = await create(target, batch, { unsent: signal, mostBytes: ANSWER_BYTES, ...meant });
-        meant ??= target.lineage.present;
+        created = await create(target, batch, { unsent: signal, maxBytes: ANSWER_BYTES, ...expected });
+        expected ??= target.lineage.present;
       } catch (error) {
         const original = originals.at(-copies.length);
         if (original && batch.length === 1) throw namingKey(error, original.key);
         if (!isTooMuch(error)) throw error;
-        most = batch.length >> 1;
+        max = batch.length >> 1;
         continue;
       }
       copies.splice(0, batch.length);
@@ -74,7 +74,7 @@ export async function duplicate(
       copied += created.length;
       progress(done);
       const skipped = batch.filter((pair) => !created.includes(pair));
-      different ??= await firstDifferent(target, skipped, { signal, mostBytes: ANSWER_BYTES, ...meant });
+      different ??= await firstDifferent(target, skipped, { signal, maxBytes: ANSWER_BYTES, ...expected });
     }
   }
   return { copied, skipped: done - copied, different };
@@ -129,9 +129,9 @@ function isTooMuch(error: unknown): boolean {
   return isFailure(error) && (error.code === 'TOO_MANY_OPERATIONS' || error.code === 'REQUEST_TOO_LARGE');
 }
 
-function firstBatch(pairs: readonly Pair[], most: number): readonly Pair[] {
+function firstBatch(pairs: readonly Pair[], max: number): readonly Pair[] {
   let bytes = 0;
-  return pairs.slice(0, most).filter(({ key, value }, at) => {
+  return pairs.slice(0, max).filter(({ key, value }, at) => {
     bytes += 3 * key.length + value.length;
     return at === 0 || bytes <= BATCH_BYTES;
   });

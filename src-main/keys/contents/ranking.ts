@@ -1,8 +1,8 @@
 import { LiveKeys } from '../index/live-keys';
 
 /** What each of the two indexes may take up. Ten million names of 25 bytes with a number take half of it. */
-const MOST_MIB = 1024;
-/** Texts are compared by so many bytes. */
+const MAX_MIB = 1024;
+/** Texts are compared by this many bytes. */
 const COMPARED = 200;
 const [EMPTY, NUMBER, TEXT] = [0, 1, 2];
 
@@ -12,9 +12,9 @@ const [EMPTY, NUMBER, TEXT] = [0, 1, 2];
  */
 export class Ranking {
   /** Entries of: rank, name, 0, the length of the rank. */
-  readonly #byRank = new LiveKeys(MOST_MIB);
+  readonly #byRank = new LiveKeys(MAX_MIB);
   /** Entries of: the length of the name, name, rank. */
-  readonly #byName = new LiveKeys(MOST_MIB);
+  readonly #byName = new LiveKeys(MAX_MIB);
 
   get size(): number {
     return this.#byRank.index.size;

@@ -5,7 +5,7 @@ import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { ListSource } from '../../base/list';
 import { Listeners } from '../../base/listeners';
 import { LiveValue, pause } from '../../base/live';
-import { Breather } from '../../base/pace/slices';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import { nextKey } from '../../etcd/ranges';
 import { KeyIndex } from '../index/key-index';
 import type { FolderChildren } from '../tree/folder-children';
@@ -115,7 +115,7 @@ export class SortedFolder implements ListSource<TreeRow> {
           this.sorting.value = { read: this.#ranking.size, isSorted, failure: null };
           if (isSorted) this.#tell();
         }
-        await (batch.length < BATCH ? pause(REST_MS, signal) : new Breather().breathe());
+        await (batch.length < BATCH ? pause(REST_MS, signal) : new EventLoopYielder().yieldNow());
       } catch (error) {
         this.sorting.value = { ...this.sorting.value, failure: failureOf(error) };
         // On a slow link, a compaction can end every attempt at a whole batch.
@@ -179,6 +179,6 @@ export class SortedFolder implements ListSource<TreeRow> {
 
   #tell(): void {
     this.#version++;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }

@@ -5,8 +5,8 @@ import { ALL_KEYS, range } from '../../etcd/calls/kv';
 import { isOverLimit } from '../../etcd/calls/value-pages';
 import { Maintenance } from '../../etcd/gen/maintenance_pb';
 import { VALUE_LIMIT } from '../../etcd/limits';
-import type { EtcdClient } from '../../etcd/links/client';
-import type { Access } from '../../etcd/links/credentials';
+import type { EtcdClient } from '../../etcd/client/client';
+import type { Access } from '../../etcd/client/credentials';
 import { hasV2Keys } from './v2-store';
 
 const OBJECT = /^(?:k8s\0|k8s:enc:|\{"kind":"Namespace")/;

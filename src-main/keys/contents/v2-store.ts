@@ -2,8 +2,8 @@ import { setMaxListeners } from 'node:events';
 import * as http from 'node:http';
 import { connect, type ConnectionOptions } from 'node:tls';
 import { dialTarget } from '../../etcd/endpoint';
-import type { Access } from '../../etcd/links/credentials';
-import { lookup } from '../../etcd/links/dials/lookups';
+import type { Access } from '../../etcd/client/credentials';
+import { lookup } from '../../etcd/client/dials/lookups';
 import { openSecurity, type Security } from '../../etcd/tls/security';
 import { checkServerName, serverNameOf } from '../../etcd/tls/server-name';
 

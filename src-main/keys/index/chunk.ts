@@ -1,4 +1,4 @@
-import { type KeyRun, RUN_KEYS } from '../../base/memory/key-run';
+import { type KeyRun, RUN_KEYS } from '../../base/bytes/key-run';
 
 /** Maximum keys of a chunk, which one insert may move. Twice what a listing puts in, so that chunks rarely split or join. */
 export const CHUNK_KEYS = 2 * RUN_KEYS;
@@ -14,7 +14,7 @@ const LONG = 100;
 const SPARE = 0.03;
 const SMALL = 1024;
 
-/** How many edits a chunk remembers. Whoever missed more reads all its keys again. */
+/** How many edits a chunk remembers. A reader that missed more reads all its keys again. */
 const KEPT_EDITS = 4;
 
 /** One key that was inserted or deleted at a position, while the chunk had the stamp `since`. */
@@ -36,7 +36,7 @@ export class Chunk {
   #bytes: Uint8Array;
   #ends: Uint16Array | Uint32Array;
 
-  /** An empty chunk with room for these bytes and so many keys. */
+  /** An empty chunk with room for these bytes and this many keys. */
   constructor(bytes: Uint8Array, keys: number) {
     this.#bytes = bytes;
     this.#ends = endsFor(bytes.length, keys);
@@ -198,7 +198,7 @@ export class Chunk {
     const grown = new Uint8Array(Math.ceil(size * (size < SMALL ? 2 : 1 + SPARE)));
     grown.set(this.#bytes.subarray(0, this.size));
     this.#bytes = grown;
-    if (grown.length > MOST_IN_16_BITS) this.#fitEnds(keys);
+    if (grown.length > MAX_IN_16_BITS) this.#fitEnds(keys);
   }
 
   #fitEnds(keys: number): void {
@@ -208,9 +208,9 @@ export class Chunk {
   }
 }
 
-const MOST_IN_16_BITS = 0xffff;
+const MAX_IN_16_BITS = 0xffff;
 
 /** Two bytes tell where a key ends, except among very long keys. */
 function endsFor(bytes: number, keys: number): Uint16Array | Uint32Array {
-  return new (bytes > MOST_IN_16_BITS ? Uint32Array : Uint16Array)(keys + SPARE_KEYS);
+  return new (bytes > MAX_IN_16_BITS ? Uint32Array : Uint16Array)(keys + SPARE_KEYS);
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
-import { runsOf } from '../../base/memory/key-run.fixture';
+import { runsOf } from '../../base/bytes/key-run.fixture';
 import { CHUNK_KEYS } from './chunk';
 import { KeyIndex } from './key-index';
 

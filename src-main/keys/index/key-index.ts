@@ -1,5 +1,5 @@
-import { asBuffer } from '../../base/memory/buffer';
-import { type KeyRun, RUN_KEYS } from '../../base/memory/key-run';
+import { asBuffer } from '../../base/bytes/buffer';
+import { type KeyRun, RUN_KEYS } from '../../base/bytes/key-run';
 import { Chunk, CHUNK_BYTES, type ChunkEdit } from './chunk';
 
 const HEAD_BYTES = 64;
@@ -16,7 +16,7 @@ function headOf(key: Uint8Array): string {
  */
 export class KeyIndex {
   readonly #chunks: Chunk[] = [];
-  /** Of each chunk, side by side: going through these is many times faster than visiting the chunks. */
+  /** One entry for each chunk. Scanning these is many times faster than visiting the chunks. */
   readonly #stamps: number[] = [];
   readonly #counts: number[] = [];
   /** The head of each chunk's first key, filled on demand. */

@@ -2,7 +2,7 @@ import { prefixEnd } from '@shared/bytes';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { Failure } from '../../base/failure';
-import type { KeyRun } from '../../base/memory/key-run';
+import type { KeyRun } from '../../base/bytes/key-run';
 import { KeyIndex } from './key-index';
 
 export type KeyEdit = 'insert' | 'delete';
@@ -15,23 +15,23 @@ export class LiveKeys {
   readonly index = new KeyIndex();
   readonly #edits = new Listeners<[edit: KeyEdit, key: Uint8Array]>();
   readonly #changes = new Listeners();
-  readonly #mostMib: number;
+  readonly #maxMib: number;
   #told = 0;
   #bytes = 0;
 
-  /** `mostMib`: what the keys may take up, in MiB. */
-  constructor(mostMib = Infinity) {
-    this.#mostMib = mostMib;
+  /** `maxMib`: what the keys may take up, in MiB. */
+  constructor(maxMib = Infinity) {
+    this.#maxMib = maxMib;
   }
 
   /** KEYS_TOO_LARGE when there is no room for another key. */
   insert(key: Uint8Array): void {
     const bytes = this.#bytes + key.length + OVERHEAD;
-    if (bytes > this.#mostMib * 2 ** 20 && !this.index.has(key))
-      throw new Failure('KEYS_TOO_LARGE', { limitMib: this.#mostMib });
+    if (bytes > this.#maxMib * 2 ** 20 && !this.index.has(key))
+      throw new Failure('KEYS_TOO_LARGE', { limitMib: this.#maxMib });
     if (!this.index.insert(key)) return;
     this.#bytes = bytes;
-    if (this.#edits.size > 0) this.#edits.tell('insert', key);
+    if (this.#edits.size > 0) this.#edits.emit('insert', key);
   }
 
   /**
@@ -40,7 +40,7 @@ export class LiveKeys {
    */
   append(run: KeyRun): boolean {
     const bytes = this.#bytes + run.size + run.count * OVERHEAD;
-    if (!run.isFull || bytes > this.#mostMib * 2 ** 20 || this.#edits.size > 0) return false;
+    if (!run.isFull || bytes > this.#maxMib * 2 ** 20 || this.#edits.size > 0) return false;
     this.index.append(run);
     this.#bytes = bytes;
     return true;
@@ -49,14 +49,14 @@ export class LiveKeys {
   delete(key: Uint8Array): void {
     if (!this.index.delete(key)) return;
     this.#bytes -= key.length + OVERHEAD;
-    this.#edits.tell('delete', key);
+    this.#edits.emit('delete', key);
   }
 
   /** Ends a batch of edits. Does nothing when nothing changed: putting a key again costs the windows nothing. */
   tell(): void {
     if (this.#told === this.index.version) return;
     this.#told = this.index.version;
-    this.#changes.tell();
+    this.#changes.emit();
   }
 
   /** Calls `listener` at each edit; `key` is valid during the call only. */

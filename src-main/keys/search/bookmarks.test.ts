@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { emptyQuery } from '@shared/contract/search';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { silentLog } from '../../base/log';
-import { Bookmarks, MOST_BOOKMARKS } from './bookmarks';
+import { Bookmarks, MAX_BOOKMARKS } from './bookmarks';
 
 const connection = { kind: 'remote', id: 'one' } as const;
 const key = { kind: 'key', name: 'a' } as const;
@@ -31,7 +31,7 @@ it('forgets those of a deleted connection, but not of one that could not be read
 
 it('refuses more than a window can follow', () => {
   const bookmarks = open();
-  for (let n = 0; n < MOST_BOOKMARKS; n++)
+  for (let n = 0; n < MAX_BOOKMARKS; n++)
     bookmarks.add({ connection, bookmark: { ...key, name: String(n) } });
   expect(() => bookmarks.add({ connection, bookmark: key })).toThrow('TOO_MANY_BOOKMARKS');
 }, 30_000);

@@ -5,7 +5,7 @@ import { type Bookmark, bookmark, type BookmarksState } from '@shared/contract/s
 import * as v from 'valibot';
 import { Failure } from '../../base/failure';
 import { FileFormat } from '../../base/files/file-format';
-import { KeptFile } from '../../base/files/kept-file';
+import { StoredFile } from '../../base/files/stored-file';
 import { type Live, LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
 
@@ -16,22 +16,22 @@ type Entry = v.InferOutput<typeof entry>;
 const format = FileFormat.first(v.object({ entries: v.array(entry) }));
 
 /** For each connection. A window follows every bookmarked key. */
-export const MOST_BOOKMARKS = 50;
+export const MAX_BOOKMARKS = 50;
 
 /** The bookmarks and saved searches of all connections, in the data folder. */
 export class Bookmarks {
-  readonly #file: KeptFile<{ entries: Entry[] }>;
+  readonly #file: StoredFile<{ entries: Entry[] }>;
   readonly #entries: LiveValue<Entry[]>;
   /** Their connections were missing from the start, perhaps only because a file could not be read. So they stay. */
   readonly #orphans: ReadonlySet<Entry>;
 
   constructor(dataFolder: string, isThere: (connection: ConnectionRef) => boolean, log: Log) {
-    this.#file = new KeptFile({ path: join(dataFolder, 'bookmarks.json'), format, what: 'bookmarks', log });
+    this.#file = new StoredFile({ path: join(dataFolder, 'bookmarks.json'), format, what: 'bookmarks', log });
     this.#entries = new LiveValue(this.#file.content?.entries ?? []);
     this.#orphans = new Set(this.#entries.value.filter(({ connection }) => !isThere(connection)));
   }
 
-  /** Those of a connection, oldest first. */
+  /** The bookmarks of a connection, oldest first. */
   of(connection: ConnectionRef): Live<BookmarksState> {
     const [entries, problem] = [this.#entries, this.#file.problem?.value ?? null];
     return {
@@ -45,12 +45,12 @@ export class Bookmarks {
   /** See `bookmarks.add` of the contract. */
   add(added: Entry): void {
     const others = this.#without(added);
-    if (bookmarksIn(others, added.connection).length >= MOST_BOOKMARKS)
-      throw new Failure('TOO_MANY_BOOKMARKS', { limit: MOST_BOOKMARKS });
+    if (bookmarksIn(others, added.connection).length >= MAX_BOOKMARKS)
+      throw new Failure('TOO_MANY_BOOKMARKS', { limit: MAX_BOOKMARKS });
     this.#write([...others, added]);
   }
 
-  /** Removes the bookmark of that kind and name. Fails as `KeptFile` does. */
+  /** Removes the bookmark of that kind and name. Fails as `StoredFile` does. */
   remove(removed: Entry): void {
     this.#write(this.#without(removed));
   }

@@ -4,7 +4,7 @@ import type { Live } from '../../base/live';
 import type { KeyIndex } from '../index/key-index';
 import { type LiveKeys, prefixOrdinals } from '../index/live-keys';
 
-const MOST = 30;
+const MAX_COMPLETIONS = 30;
 
 /** The paths that continue `typed` to the end of a segment, as the keys change. Each costs a binary search. */
 export function completionsOf(keys: LiveKeys, typed: Uint8Array): Live<Completions> {
@@ -20,7 +20,7 @@ function complete(index: KeyIndex, typed: Uint8Array): Completions {
   const paths: Completions['paths'] = [];
   const { from, to } = prefixOrdinals(index, typed);
   let at = index.has(typed) ? from + 1 : from;
-  for (let tried = 0; at < to && tried < MOST; tried++) {
+  for (let tried = 0; at < to && tried < MAX_COMPLETIONS; tried++) {
     const key = index.at(at);
     const folder = folderAfter(key, typed.length);
     const next = folder ? prefixOrdinals(index, folder).to : at + 1;

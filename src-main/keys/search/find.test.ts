@@ -3,12 +3,12 @@ import { emptyQuery } from '@shared/contract/search';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { LiveValue } from '../../base/live';
 import { silentLog } from '../../base/log';
-import { EtcdClient } from '../../etcd/links/client';
+import { EtcdClient } from '../../etcd/client/client';
 import { LiveKeys } from '../index/live-keys';
 import { allKeys } from '../source/source';
 import { completionsOf } from './complete';
 import { fuzzyKeys } from './fuzzy';
-import { MOST_HITS, Search } from './search';
+import { MAX_HITS, Search } from './search';
 import { walk } from './walk';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -68,8 +68,8 @@ it('says that there are more hits than it keeps', async () => {
   });
   const client = new EtcdClient({ endpoints: [], log: silentLog });
   onTestFinished(() => client.dispose());
-  const listed = { keys: keysOf(numbered(MOST_HITS + 1)), status, changesOf: vi.fn() };
+  const listed = { keys: keysOf(numbered(MAX_HITS + 1)), status, changesOf: vi.fn() };
   const search = new Search(emptyQuery);
-  await search.run({ listed, client, contents: vi.fn(), sift: vi.fn() }, new AbortController().signal);
-  expect([search.state.value.phase, search.list().length]).toEqual(['full', MOST_HITS]);
+  await search.run({ listed, client, contents: vi.fn(), matchBatch: vi.fn() }, new AbortController().signal);
+  expect([search.state.value.phase, search.list().length]).toEqual(['full', MAX_HITS]);
 });

@@ -3,7 +3,7 @@ import type { KeyIndex } from '../index/key-index';
 import { allKeys } from '../source/source';
 import { type Run, walk } from './walk';
 
-const MOST = 50;
+const MAX_RESULTS = 50;
 /** Points of a character that follows the one before, that starts a word, and that ends the key. */
 const [ADJACENT, WORD_START, KEY_END] = [4, 3, 2];
 /** Places that are tried for the last character, from the end of the key. */
@@ -31,9 +31,9 @@ export async function fuzzyKeys(
   const take = ({ chunk, from, to }: Run) => {
     for (let at = from; at < to; at++) {
       const score = scoreOf(sought, chunk.bytes, chunk.start(at), chunk.end(at));
-      if (score <= (best[MOST - 1]?.score ?? 0)) continue;
+      if (score <= (best[MAX_RESULTS - 1]?.score ?? 0)) continue;
       best.splice(best.findLastIndex((each) => each.score >= score) + 1, 0, { key: chunk.key(at), score });
-      best.length = Math.min(best.length, MOST);
+      best.length = Math.min(best.length, MAX_RESULTS);
     }
     return 'more' as const;
   };
@@ -43,7 +43,7 @@ export async function fuzzyKeys(
   return [...exact, ...best.map(({ key }) => key).filter((key) => Buffer.compare(key, typed) !== 0)];
 }
 
-/** Of the key `[start, end)`; 0 when it does not match. It matches from the end, where keys differ most. */
+/** The score of the key `[start, end)`; 0 when it does not match. It matches from the end, where keys differ most. */
 function scoreOf(sought: Uint8Array, bytes: Uint8Array, start: number, end: number): number {
   if (end - start > MAX_PATH) return 0;
   let best = 0;

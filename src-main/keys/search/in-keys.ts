@@ -4,18 +4,18 @@ import type { KeyIndex } from '../index/key-index';
 import { keysWith } from '../tree/matches';
 import type { Found } from '../../base/search/needle';
 import { canBeSlow, finderOf } from './pattern';
-import { type Batch, itemOf, type Sifted } from './sift';
+import { type Batch, itemOf, type BatchMatch } from './match-batch';
 import { type Run, walk } from './walk';
 
 /** What a search works with. */
-export interface Searching {
+export interface SearchContext {
   readonly query: SearchQuery;
   readonly index: KeyIndex;
   /** Merged, in order. */
   readonly ranges: readonly KeyRange[];
   readonly signal: AbortSignal;
   /** Searches a batch in the thread. REGEX_TOO_SLOW. */
-  readonly sift: (batch: Batch) => Promise<Sifted[]>;
+  readonly matchBatch: (batch: Batch) => Promise<BatchMatch[]>;
 }
 
 /** The hits among the next keys. */
@@ -26,7 +26,7 @@ export interface Finding {
   readonly revision?: bigint;
 }
 
-/** A harmless regular expression searches so many bytes in a small part of its time limit. */
+/** A harmless regular expression searches this many bytes in a small part of its time limit. */
 export const BATCH_BYTES = 256 * 1024;
 
 /** A hit with a copy of its key. */
@@ -35,12 +35,12 @@ export function hitOf(key: Uint8Array, inKey: Found | null): SearchHit {
 }
 
 /** Searches the names of the listed keys. Does not ask the cluster. */
-export async function* inKeys(searching: Searching): AsyncGenerator<Finding, void, void> {
-  const inRange = canBeSlow(searching.query) ? inThread : inPlace;
-  for (const range of searching.ranges) yield* inRange(searching, range);
+export async function* inKeys(context: SearchContext): AsyncGenerator<Finding, void, void> {
+  const inRange = canBeSlow(context.query) ? inThread : inPlace;
+  for (const range of context.ranges) yield* inRange(context, range);
 }
 
-async function* inPlace({ query, index, signal }: Searching, range: KeyRange) {
+async function* inPlace({ query, index, signal }: SearchContext, range: KeyRange) {
   const finder = finderOf(query);
   const hits: SearchHit[] = [];
   const take = ({ chunk, from, to }: Run) => {
@@ -53,7 +53,7 @@ async function* inPlace({ query, index, signal }: Searching, range: KeyRange) {
   for await (const searched of walk(index, range, signal, take)) yield { hits: hits.splice(0), searched };
 }
 
-async function* inThread({ query, index, signal, sift }: Searching, range: KeyRange) {
+async function* inThread({ query, index, signal, matchBatch }: SearchContext, range: KeyRange) {
   const parts: Uint8Array[] = [];
   const ends: number[] = [];
   const take = ({ chunk, from, to }: Run) => {
@@ -69,6 +69,9 @@ async function* inThread({ query, index, signal, sift }: Searching, range: KeyRa
       bytes: Buffer.concat(parts.splice(0)),
       ends: ends.splice(0),
     };
-    yield { hits: (await sift(batch)).map(({ at, found }) => hitOf(itemOf(batch, at), found)), searched };
+    yield {
+      hits: (await matchBatch(batch)).map(({ at, found }) => hitOf(itemOf(batch, at), found)),
+      searched,
+    };
   }
 }

@@ -2,10 +2,10 @@ import { isUtf8 } from 'node:buffer';
 import { emptyQuery, searchBounds, type SearchHit, type SearchQuery } from '@shared/contract/search';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { EtcdClient } from '../../etcd/client/client';
 import { scan } from '../source/scan';
-import { BATCH_BYTES, type Finding, hitOf, type Searching } from './in-keys';
-import { type Batch, type Sifted } from './sift';
+import { BATCH_BYTES, type Finding, hitOf, type SearchContext } from './in-keys';
+import { type Batch, type BatchMatch } from './match-batch';
 
 /** Where the values come from. */
 export interface ValueSource {
@@ -23,11 +23,11 @@ export function readsValues(query: SearchQuery): boolean {
 
 /** Searches the keys that changed after a revision, with their values. Reads all ranges from the cluster, and fails as `scan` does. */
 export async function* inValues(
-  searching: Searching,
+  context: SearchContext,
   { client, contents }: ValueSource,
   after: bigint,
 ): AsyncGenerator<Finding, void, void> {
-  const { query, ranges, index, signal } = searching;
+  const { query, ranges, index, signal } = context;
   for await (const { kvs: all, revision } of scan(client, ranges, { signal, index })) {
     const left = all.filter((kv) => kv.modRevision > after && passes(kv, query));
     let skipped = all.length - left.length;
@@ -36,7 +36,7 @@ export async function* inValues(
       const kvs = left.splice(0, decoded?.length ?? left.length);
       const undecoded = decoded?.filter((content) => !content).length ?? 0;
       yield {
-        hits: await hitsIn(searching, kvs, decoded),
+        hits: await hitsIn(context, kvs, decoded),
         searched: skipped + kvs.length,
         undecoded,
         revision,
@@ -48,14 +48,14 @@ export async function* inValues(
 
 /** `decoded` is null when only the names are searched. */
 async function hitsIn(
-  searching: Searching,
+  context: SearchContext,
   kvs: readonly KeyValue[],
   decoded: readonly (Uint8Array | null)[] | null,
 ): Promise<SearchHit[]> {
-  const names = searching.query.target === 'values' ? [] : kvs.map(({ key }) => key);
-  const keys = await matchesIn(searching, 'keys', names);
+  const names = context.query.target === 'values' ? [] : kvs.map(({ key }) => key);
+  const keys = await matchesIn(context, 'keys', names);
   const contents = decoded && kvs.map(({ value }, at) => decoded[at] ?? value);
-  const values = contents ? await snippetsOf(searching, kvs, contents) : [];
+  const values = contents ? await snippetsOf(context, kvs, contents) : [];
   return kvs.flatMap((kv, at) => {
     const [inKey, inValue] = [keys.get(at)?.found ?? null, values[at] ?? null];
     return inKey || inValue ? [{ ...hitOf(kv.key, inKey), inValue, stored: storedOf(kv) }] : [];
@@ -64,11 +64,11 @@ async function hitsIn(
 
 /** What matches in each value: in its decoded form, or else in the stored text of a token or of base64. */
 async function snippetsOf(
-  searching: Searching,
+  context: SearchContext,
   kvs: readonly KeyValue[],
   decoded: readonly Uint8Array[],
 ): Promise<SearchHit['inValue'][]> {
-  const inDecoded = await matchesIn(searching, 'values', decoded);
+  const inDecoded = await matchesIn(context, 'values', decoded);
   const snippets = kvs.map((_, at) => inDecoded.get(at)?.snippet ?? null);
   const texts = kvs.flatMap(({ value }, at) => {
     const content = decoded[at] ?? value;
@@ -77,13 +77,13 @@ async function snippetsOf(
       : [];
   });
   const inStored = await matchesIn(
-    searching,
+    context,
     'values',
     texts.map(({ value }) => value),
   );
   // The empty text matches every content, and so tells which have secrets.
   const inContents = await matchesIn(
-    { ...searching, query: emptyQuery },
+    { ...context, query: emptyQuery },
     'values',
     inStored.size === 0
       ? []
@@ -109,19 +109,24 @@ function passes({ value, modRevision, lease }: KeyValue, query: SearchQuery): bo
   );
 }
 
-function isBetween(figure: number | bigint, least: number | null, most: number | null): boolean {
-  return figure >= (least ?? 0) && figure <= (most ?? Infinity);
+function isBetween(figure: number | bigint, min: number | null, max: number | null): boolean {
+  return figure >= (min ?? 0) && figure <= (max ?? Infinity);
 }
 
 /** The matches by the position of their items, which go to the thread in batches. */
-async function matchesIn({ query, sift }: Searching, of: Batch['of'], items: readonly Uint8Array[]) {
-  const matches = new Map<number, Sifted>();
+async function matchesIn(
+  { query, matchBatch }: SearchContext,
+  of: Batch['of'],
+  items: readonly Uint8Array[],
+) {
+  const matches = new Map<number, BatchMatch>();
   for (let from = 0, to = 0; from < items.length; from = to) {
     const ends: number[] = [];
     for (let size = 0; to < items.length && size < BATCH_BYTES; to++)
       ends.push((size += items[to]?.length ?? 0));
     const bytes = Buffer.concat(items.slice(from, to));
-    for (const match of await sift({ pattern: query, of, bytes, ends })) matches.set(from + match.at, match);
+    for (const match of await matchBatch({ pattern: query, of, bytes, ends }))
+      matches.set(from + match.at, match);
   }
   return matches;
 }

@@ -3,7 +3,7 @@ import { isFailure } from '../../base/failure';
 import { follow, pause } from '../../base/live';
 import { getKey } from '../../etcd/calls/kv';
 import { hexId } from '../../etcd/ids';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { EtcdClient } from '../../etcd/client/client';
 import type { Listed } from './search';
 
 /** Each read brings the whole value, so a key that keeps changing is read only so often. Milliseconds. */

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { fromText } from '@shared/bytes';
 import type { SearchPattern } from '@shared/contract/search';
 import { errorText, Failure } from '../../base/failure';
-import { asBuffer } from '../../base/memory/buffer';
+import { asBuffer } from '../../base/bytes/buffer';
 import {
   caselessNeedle,
   caselessSource,

@@ -10,7 +10,7 @@ import type { LiveKeys } from '../index/live-keys';
 import { type Finding, inKeys } from './in-keys';
 import { inValues, readsValues, type ValueSource } from './in-values';
 import { bytesOf, finderOf } from './pattern';
-import type { Batch, Sifted } from './sift';
+import type { Batch, BatchMatch } from './match-batch';
 import { countIn } from './walk';
 
 /** The listed keys of a connection. */
@@ -22,12 +22,12 @@ export interface Listed {
 
 interface Sources extends ValueSource {
   readonly listed: Listed;
-  readonly sift: (batch: Batch, signal: AbortSignal) => Promise<Sifted[]>;
+  readonly matchBatch: (batch: Batch, signal: AbortSignal) => Promise<BatchMatch[]>;
 }
 
 /** A hit takes up to 1 kB besides its key. */
-export const MOST_HITS = 50_000;
-const MOST_KEY_BYTES = 16 * 2 ** 20;
+export const MAX_HITS = 50_000;
+const MAX_KEY_BYTES = 16 * 2 ** 20;
 
 /** One search, with its hits and how far it has come. */
 export class Search {
@@ -122,14 +122,20 @@ export class Search {
       doubt: phase.kind === 'live' || readsValues(query) ? null : 'not-live',
       since: since && { revision: String(since.revision), at: new Date(since.at).toISOString() },
     });
-    const searching = { query, index, ranges, signal, sift: (batch: Batch) => sources.sift(batch, signal) };
-    return readsValues(query) ? inValues(searching, sources, since?.revision ?? 0n) : inKeys(searching);
+    const context = {
+      query,
+      index,
+      ranges,
+      signal,
+      matchBatch: (batch: Batch) => sources.matchBatch(batch, signal),
+    };
+    return readsValues(query) ? inValues(context, sources, since?.revision ?? 0n) : inKeys(context);
   }
 
   /** False when there is no room for it. */
   #keep(hit: SearchHit): boolean {
     this.#keyBytes += hit.key.length;
-    if (this.#hits.length === MOST_HITS || this.#keyBytes > MOST_KEY_BYTES) return false;
+    if (this.#hits.length === MAX_HITS || this.#keyBytes > MAX_KEY_BYTES) return false;
     this.#hits.push(hit);
     return true;
   }

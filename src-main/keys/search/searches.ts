@@ -6,16 +6,16 @@ import { errorText, Failure, isFailure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import type { Log } from '../../base/log';
 import { LazyThread } from '../../base/programs/lazy-thread';
-import type { Lent } from '../../base/shared';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { Held } from '../../base/ref-counted';
+import type { EtcdClient } from '../../etcd/client/client';
 import type { Jobs } from '../../jobs/jobs';
 import type { Values } from '../../values/values';
 import { readsValues } from './in-values';
 import { type Listed, Search } from './search';
-import { type Batch, REGEX_SECONDS, sift, type Sifted } from './sift';
+import { type Batch, REGEX_SECONDS, matchBatch, type BatchMatch } from './match-batch';
 
 export interface SearchesOptions {
-  readonly keys: { use(connection: ConnectionRef): Lent<Listed> };
+  readonly keys: { use(connection: ConnectionRef): Held<Listed> };
   readonly connections: { client(connection: ConnectionRef): EtcdClient };
   readonly values: Pick<Values, 'contents'>;
   readonly jobs: Pick<Jobs, 'run' | 'cancel'>;
@@ -34,8 +34,8 @@ interface Kept {
 }
 
 /** A window keeps one search for each connection. The oldest goes first. */
-const MOST_KEPT = 8;
-/** The limit in `sift` cannot stop V8 while it compiles an expression, so the process is killed after this time. */
+const MAX_KEPT = 8;
+/** The limit in `matchBatch` cannot stop V8 while it compiles an expression, so the process is killed after this time. */
 const STUCK_SECONDS = 5;
 
 /** The latest searches of all windows. */
@@ -60,7 +60,7 @@ export class Searches implements Disposable {
     const { lineage } = this.#options.connections.client(connection);
     const listening = lineage.onWentBack(() => search.wentBack());
     this.#kept.set(id, { connection, search, stop, listening });
-    for (const old of [...this.#kept.keys()].slice(0, -MOST_KEPT)) this.#forget(old);
+    for (const old of [...this.#kept.keys()].slice(0, -MAX_KEPT)) this.#forget(old);
     return id;
   }
 
@@ -90,7 +90,7 @@ export class Searches implements Disposable {
     const client = connections.client(connection);
     const lent = keys.use(connection);
     const contents = values.contents.bind(values, connection);
-    const sources = { client, contents, listed: lent.value, sift: this.#sift.bind(this) };
+    const sources = { client, contents, listed: lent.value, matchBatch: this.#matchBatch.bind(this) };
     return (signal) => search.run(sources, signal).finally(() => lent.dispose());
   }
 
@@ -125,15 +125,15 @@ export class Searches implements Disposable {
     return () => abort.abort();
   }
 
-  async #sift(batch: Batch, signal: AbortSignal): Promise<Sifted[]> {
+  async #matchBatch(batch: Batch, signal: AbortSignal): Promise<BatchMatch[]> {
     const isRegex = batch.pattern.mode === 'regex';
     const limitMs = isRegex ? STUCK_SECONDS * 1000 : undefined;
-    const sifted = await this.#thread.run(batch, sift, signal, limitMs).catch((error: unknown) => {
+    const matches = await this.#thread.run(batch, matchBatch, signal, limitMs).catch((error: unknown) => {
       const isStuck = isRegex && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX';
       throw isStuck ? new Failure('REGEX_TOO_SLOW', { seconds: STUCK_SECONDS }) : error;
     });
-    if (!sifted) throw new Failure('REGEX_TOO_SLOW', { seconds: REGEX_SECONDS });
-    return sifted;
+    if (!matches) throw new Failure('REGEX_TOO_SLOW', { seconds: REGEX_SECONDS });
+    return matches;
   }
 
   #forget(id: string): void {

@@ -1,4 +1,4 @@
 import { parentPort } from 'node:worker_threads';
-import { type Batch, sift } from './sift';
+import { type Batch, matchBatch } from './match-batch';
 
-parentPort?.on('message', (batch: Batch) => parentPort?.postMessage(sift(batch)));
+parentPort?.on('message', (batch: Batch) => parentPort?.postMessage(matchBatch(batch)));

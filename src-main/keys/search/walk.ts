@@ -1,6 +1,6 @@
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../../base/failure';
-import { Breather } from '../../base/pace/slices';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import { endOf, nextKey } from '../../etcd/ranges';
 import type { Chunk } from '../index/chunk';
 import type { KeyIndex } from '../index/key-index';
@@ -30,7 +30,7 @@ export async function* walk(
   take: (run: Run) => 'more' | 'enough',
 ): AsyncGenerator<number, void, void> {
   const end = endOf(range);
-  const breather = new Breather();
+  const yielder = new EventLoopYielder();
   for (let key = range.key; ;) {
     if (signal?.aborted) throw new Failure('CANCELLED', { action: 'search' });
     const [first, last] = [index.rank(key), end ? index.rank(end) : index.size];
@@ -41,10 +41,10 @@ export async function* walk(
       if (!chunk) break;
       const run = { chunk, from: at - start, to: Math.min(chunk.count, last - start) };
       at = start + run.to;
-      if (take(run) === 'enough' || breather.isDue) break;
+      if (take(run) === 'enough' || yielder.isDue) break;
     }
     key = nextKey(index.at(at - 1));
     yield at - first;
-    await breather.breathe();
+    await yielder.yieldNow();
   }
 }

@@ -1,8 +1,8 @@
 import type { KeyRange } from '@shared/contract/keys';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { Log } from '../../base/log';
-import type { EtcdClient } from '../../etcd/links/client';
-import type { WentBack } from '../../etcd/links/lineage';
+import type { EtcdClient } from '../../etcd/client/client';
+import type { WentBack } from '../../etcd/client/lineage';
 import type { Event } from '../../etcd/gen/mvcc_pb';
 import { Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';

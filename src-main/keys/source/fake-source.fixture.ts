@@ -1,6 +1,6 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
-import { runsOf } from '../../base/memory/key-run.fixture';
+import { runsOf } from '../../base/bytes/key-run.fixture';
 import { Failure } from '../../base/failure';
 import { toDisposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
@@ -140,7 +140,7 @@ export class FakeSource implements KeySource {
   reconnect(keys: readonly Uint8Array[]): void {
     this.#log.length = 0;
     for (const key of keys) this.put(key);
-    this.#reconnects.tell();
+    this.#reconnects.emit();
   }
 
   clusterId() {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../base/failure';
 import { grantsOf } from '../../etcd/calls/grants';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { EtcdClient } from '../../etcd/client/client';
 import { GrantsWatch } from './grants-watch';
 
 vi.mock('../../etcd/calls/grants', { spy: true });

@@ -5,7 +5,7 @@ import { type Disposable, toDisposable } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import { Maintenance } from '../../etcd/gen/maintenance_pb';
 import { saysNoSuchUser } from '../../etcd/tls/certificate-user';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { EtcdClient } from '../../etcd/client/client';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
 import { listUsers } from '../../etcd/calls/users';
 

@@ -4,8 +4,8 @@ import { isTooLarge } from '../../etcd/calls/key-pages';
 import { range } from '../../etcd/calls/kv';
 import { isOverLimit, keysFor, roomAfter } from '../../etcd/calls/value-pages';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
-import type { EtcdClient } from '../../etcd/links/client';
-import type { Meant } from '../../etcd/meant';
+import type { EtcdClient } from '../../etcd/client/client';
+import type { ExpectedCluster } from '../../etcd/expected-cluster';
 import { endOf, nextKey } from '../../etcd/ranges';
 import { allKeys, END } from './source';
 
@@ -26,7 +26,7 @@ export interface ScanOptions {
    * without them the time grows with the square of the keys. They may be incomplete or out of date.
    */
   readonly index?: { readonly size: number; rank(key: Uint8Array): number; at(ordinal: number): Uint8Array };
-  /** How many keys the ranges have at `revision`. Without it, the scan takes at most `MOST_UNKNOWN` keys more than the index has. */
+  /** How many keys the ranges have at `revision`. Without it, the scan takes at most `MAX_UNKNOWN` keys more than the index has. */
   readonly count?: number;
   /** Leaves out the values, and on etcd 3.7 the leases. */
   readonly keysOnly?: boolean;
@@ -35,10 +35,10 @@ export interface ScanOptions {
 /** How many keys a page asks for, and how many bytes they should take. */
 const FIRST_SIZE = { limit: 16, room: 256 * 1024 };
 /** A page of several keys is refused when it is this many times larger than planned. */
-const MOST_OVER = 4;
-const MOST_KEYS = 1000;
+const MAX_OVER = 4;
+const MAX_KEYS = 1000;
 /** Room for an index that is behind. */
-const MOST_UNKNOWN = 100_000;
+const MAX_UNKNOWN = 100_000;
 const PAGE_DEADLINE_MS = 30_000;
 
 /**
@@ -52,7 +52,7 @@ export async function* scan(
   { signal, index, count, revision = 0n, keysOnly = false }: ScanOptions,
 ): AsyncGenerator<ScanPage, void, void> {
   let { limit, room } = FIRST_SIZE;
-  let meant: Meant | undefined;
+  let expected: ExpectedCluster | undefined;
   let [read, known] = [0, index?.size ?? 0];
   for (const whole of ranges) {
     const end = endOf(whole);
@@ -72,13 +72,13 @@ export async function* scan(
         limit = 1;
         continue;
       }
-      meant ??= client.lineage.present;
-      if (client.lineage.hasLeft(meant))
+      expected ??= client.lineage.present;
+      if (client.lineage.hasLeft(expected))
         throw new Failure('OTHER_CLUSTER', { endpoint: client.endpoints.join(', '), action: 'Range' });
       read += page.kvs.length;
       // Keys that are deleted meanwhile leave the index, but not the scan.
       known = Math.max(known, index?.size ?? 0);
-      if (read > (count ?? known + MOST_UNKNOWN)) throw miscounted(client);
+      if (read > (count ?? known + MAX_UNKNOWN)) throw miscounted(client);
       revision ||= page.header?.revision ?? 0n;
       const last: KeyValue | undefined = page.kvs.at(-1);
       key = page.more && last ? nextKey(last.key) : stop;
@@ -101,7 +101,7 @@ function before(end: Uint8Array | null, key: Uint8Array | undefined): Uint8Array
 function sizeAfter(kvs: readonly KeyValue[], limit: number, tookMs: number): typeof FIRST_SIZE {
   const bytes = kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
   const room = roomAfter(bytes, tookMs);
-  return { room, limit: Math.min(keysFor(room, limit, { keys: kvs.length, bytes }), MOST_KEYS) };
+  return { room, limit: Math.min(keysFor(room, limit, { keys: kvs.length, bytes }), MAX_KEYS) };
 }
 
 /** null when the page is too large, and a page of fewer keys may fit. */
@@ -115,8 +115,8 @@ async function onePage(
     // A page of one key cannot be made smaller. A small page that still arrives is faster to finish than to ask for again.
     const bounds =
       request.limit === 1n
-        ? { stretches: true }
-        : { stretches: room <= FIRST_SIZE.room, mostBytes: MOST_OVER * room };
+        ? { extendsDeadline: true }
+        : { extendsDeadline: room <= FIRST_SIZE.room, maxBytes: MAX_OVER * room };
     return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS, ...bounds });
   } catch (error) {
     if (isFailure(error) && error.code === 'REVISION_COMPACTED')

@@ -43,11 +43,11 @@ export class FolderChildren {
     return child !== null && bytesEqual(child, path);
   }
 
-  /** At most so many children from a path on, in byte order. */
-  from(start: Uint8Array, most: number): Uint8Array[] {
+  /** At most this many children from a path on, in byte order. */
+  from(start: Uint8Array, max: number): Uint8Array[] {
     const { index } = this.keys;
     const children: Uint8Array[] = [];
-    for (let ordinal = index.rank(start); children.length < most;) {
+    for (let ordinal = index.rank(start); children.length < max;) {
       const child = this.childOf(index.at(ordinal));
       if (!child) break;
       children.push(child);

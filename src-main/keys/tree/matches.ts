@@ -3,7 +3,7 @@ import { DisposableStore } from '../../base/lifecycle';
 import type { Chunk } from '../index/chunk';
 import type { KeyEdit } from '../index/live-keys';
 import { LiveKeys } from '../index/live-keys';
-import { Slices } from '../../base/pace/slices';
+import { Slices } from '../../base/scheduling/slices';
 import type { Needle } from '../../base/search/needle';
 
 /**

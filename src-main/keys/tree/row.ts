@@ -1,13 +1,13 @@
 import { MAX_PATH, type TreeRow } from '@shared/contract/keys';
 import type { Branch } from './outline/branch';
-import type { Place } from './shape';
+import type { RowPosition } from './shape';
 
 /** In a folder with more children, its name beside each of them would be noise. */
 const FEW_CHILDREN = 3;
 
 /** The row of a place, as a window gets it. */
 export function rowAt(
-  { parent, ordinal, folder, depth }: Place,
+  { parent, ordinal, folder, depth }: RowPosition,
   isOpen: (path: Uint8Array) => boolean,
 ): TreeRow {
   const { index, segments } = parent.outline;

@@ -172,7 +172,7 @@ describe('the rows of a tree', () => {
   const usual: Options = { delimiters: ['/'], joinChains: true, byNumber: true };
   const labels = (rows: readonly TreeRow[]) => rows.map(({ label }) => text(label));
 
-  it('keep the keys of an open chain in sight when a new key splits it', async () => {
+  it('keep the keys of an open chain in view when a new key splits it', async () => {
     const { live, tree, rows } = await treeOf(['a/b/c/key'], usual, false);
     tree.toggle(bytes('a/b/c/'), true);
     expect(labels(rows())).toEqual(['a/b/c', 'key']);

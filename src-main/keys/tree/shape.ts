@@ -5,7 +5,7 @@ import type { Outline } from './outline/outline';
 import { countWhile } from './outline/sums';
 
 /** What a row shows: a folder in `parent`, or else the key with that ordinal. */
-export interface Place {
+export interface RowPosition {
   readonly parent: Branch;
   readonly ordinal: number;
   readonly folder: Branch | null;
@@ -43,7 +43,7 @@ export class Shape {
     return this.#root.length;
   }
 
-  placeOf(row: number): Place {
+  placeOf(row: number): RowPosition {
     let [layout, rest] = [this.#root, row];
     for (let depth = 0; ; depth++) {
       const { ordinal, start } = layout.childAt(rest);

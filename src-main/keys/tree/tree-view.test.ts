@@ -219,7 +219,7 @@ describe('the tree of keys', () => {
     );
   });
 
-  it('finds capitals and small letters alike when asked to, in keys that are there and in those that come', async () => {
+  it('finds upper and lower case alike when asked to, in keys that are there and in those that come', async () => {
     const live = liveKeys(['/Users/a', '/users/b', '/USE', 'RS/c', '/Größe', '\xff'].map(text));
     const hits = async (filter: string, ignoreCase: boolean) => {
       const tree = await treeOf(live, { filter: text(filter), ignoreCase });

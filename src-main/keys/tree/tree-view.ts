@@ -16,13 +16,16 @@ import { Layout } from './outline/layout';
 import { Outline } from './outline/outline';
 import { rowAt } from './row';
 import { Segments } from '../index/segments';
-import { type Place, Shape } from './shape';
-import { Slices } from '../../base/pace/slices';
+import { type RowPosition, Shape } from './shape';
+import { Slices } from '../../base/scheduling/slices';
 
 /** Maximum folders that "expand all" opens below one folder. */
 const EXPAND_LIMIT = 1000;
-/** More changes are applied at once, within the slice of whoever made them: a pile of them would block the event loop. */
-const MOST_MISSED = 256;
+/**
+ * Further changes are applied immediately, in their producer's time slice, because a long queue would block the event
+ * loop.
+ */
+const MAX_MISSED = 256;
 
 export interface TreeOptions {
   /** Each of one or several bytes; none for a flat list. */
@@ -33,7 +36,7 @@ export interface TreeOptions {
   readonly byNumber?: boolean;
   /** Shows only keys that contain these bytes; all when empty. */
   readonly filter: Uint8Array;
-  /** Whether the filter finds capitals and small letters alike; see `caselessNeedle`. */
+  /** Whether the filter finds upper and lower case alike; see `caselessNeedle`. */
   readonly ignoreCase?: boolean;
   /** Paths of folders that are open at first. */
   readonly expanded: readonly Uint8Array[];
@@ -100,7 +103,7 @@ export class TreeView implements ListSource<TreeRow> {
     this.#slices = this.#store.add(new Slices((deadline) => this.#advance(deadline)));
     this.#store.add(
       this.#keys.onChange(() => {
-        if (this.#outline.missed > MOST_MISSED) this.#outline.advance(0);
+        if (this.#outline.missed > MAX_MISSED) this.#outline.advance(0);
         this.#tell();
         this.#slices.start();
       }),
@@ -259,11 +262,11 @@ export class TreeView implements ListSource<TreeRow> {
     return this.#shape;
   }
 
-  #rowOf(place: Place): TreeRow {
+  #rowOf(place: RowPosition): TreeRow {
     return rowAt(place, (path) => this.#folders.has(path) !== this.#openByDefault);
   }
 
-  /** Opens the other folders of a row, so that its keys stay in sight when a new key splits the chain. */
+  /** Opens the other folders of a row, so that its keys stay in view when a new key splits the chain. */
   #openChain(path: Uint8Array): void {
     this.#outline.advance(0);
     for (const above of this.#segments.folders(path).reverse().slice(1)) {
@@ -315,6 +318,6 @@ export class TreeView implements ListSource<TreeRow> {
 
   #tell(): void {
     this.#version++;
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }

@@ -2,12 +2,12 @@ import { withoutRemoved } from '@shared/contract/nodes';
 import type { MemberStatus } from '@shared/contract/members';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
-import { databaseOf, dataSays, hasUnsavedMembers, minorIn } from '../data/data-says';
+import { databaseOf, storedVersions, hasUnsavedMembers, minorIn } from '../data/stored-versions';
 import type { LocalNode } from '../node/node';
 import type { ClusterRecord } from '../record/record';
 import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
 import { asChosen, ownEtcd } from './own-etcd';
-import type { ClusterSurroundings } from './surroundings';
+import type { ClusterContext } from './context';
 
 /** What it needs of its cluster. */
 interface ChosenFor {
@@ -15,7 +15,7 @@ interface ChosenFor {
   readonly record: () => ClusterRecord;
   /** Changes the record without saving it. */
   readonly note: (change: Partial<ClusterRecord>) => void;
-  readonly resolve: ClusterSurroundings['resolve'];
+  readonly resolve: ClusterContext['resolve'];
 }
 
 /** A cluster's etcd and its data version, which limits the versions it can change to. */
@@ -37,9 +37,9 @@ export class ChosenEtcd {
   lookAtData(): void {
     const { nodes, note, record } = this.#cluster;
     if (nodes.some(({ lives }) => lives)) return;
-    const says = dataSays(withoutRemoved(nodes).map(({ dataFolder }) => dataFolder));
-    note(withData(record(), says));
-    this.#written = writtenBy(record(), says);
+    const versions = storedVersions(withoutRemoved(nodes).map(({ dataFolder }) => dataFolder));
+    note(withData(record(), versions));
+    this.#written = writtenBy(record(), versions);
   }
 
   /** The fields of the record that select another etcd. Throws CLUSTER_RUNNING, and as `usable` for the data. */

@@ -28,12 +28,12 @@ import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
-import { learnersHad, mostLearners, refuseFewerLearners } from '../record/learners';
+import { learnersHad, maxLearners, refuseFewerLearners } from '../record/learners';
 import { checkTuning } from '../record/tuning';
 import { joinedCluster } from './lost-data';
 import { Runner } from './runner';
 import { stateOf } from './state';
-import type { ClusterSurroundings } from './surroundings';
+import type { ClusterContext } from './context';
 
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {
@@ -72,7 +72,7 @@ export class LocalCluster implements Disposable {
   });
   /** The watch, the links and the other parts share this array. */
   readonly #nodes: LocalNode[];
-  readonly #around: ClusterSurroundings;
+  readonly #around: ClusterContext;
   readonly #busy: Busy;
   readonly #runner: Runner;
   readonly #saver: Saver;
@@ -81,7 +81,7 @@ export class LocalCluster implements Disposable {
   readonly #state: LiveValue<Cluster>;
   #record: ClusterRecord;
 
-  constructor(record: ClusterRecord, around: ClusterSurroundings) {
+  constructor(record: ClusterRecord, around: ClusterContext) {
     this.id = record.id;
     this.#record = record;
     this.#around = around;
@@ -120,7 +120,7 @@ export class LocalCluster implements Disposable {
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
       refuseUnusableEtcd: () => this.#etcd.usable(),
       etcdVersion: () => this.#record.etcd.version,
-      mostLearners: () => mostLearners(this.#record.tuning),
+      maxLearners: () => maxLearners(this.#record.tuning),
       during: (name, action, work) => this.#busy.onNode(name, action, work),
       reserved: (more) =>
         new Map([

@@ -26,28 +26,28 @@ const node = (name: string): NodeRecord => ({
   fate: { kind: 'running' },
   logOffset: 0,
 });
-const says = (minor: string) => ({ kind: 'minor', minor }) as const;
+const versions = (minor: string) => ({ kind: 'minor', minor }) as const;
 
 describe('the version of the data', () => {
   it('is not that of an etcd that was only tried', () => {
     const tried = record('3.7.1', { dataVersion: '3.5.30' });
-    expect(writtenBy(tried, says('3.5'))).toBe('3.5.30');
+    expect(writtenBy(tried, versions('3.5'))).toBe('3.5.30');
     expect(writtenBy(tried, { kind: 'silent' })).toBe('3.5.30');
   });
 
   it('is read off the data when an earlier app recorded nothing', () => {
-    expect(writtenBy(record('3.7.1'), says('3.5'))).toBe('3.5');
-    expect(writtenBy(record('3.5.30'), says('3.5'))).toBe('3.5.30');
+    expect(writtenBy(record('3.7.1'), versions('3.5'))).toBe('3.5');
+    expect(writtenBy(record('3.5.30'), versions('3.5'))).toBe('3.5.30');
     expect(writtenBy(record('3.5.30'), { kind: 'silent' })).toBe('3.5.30');
   });
 
   it('is a newer one that the data names, although nobody saw it serve', () => {
-    expect(writtenBy(record('3.6.16', { dataVersion: '3.5.30' }), says('3.6'))).toBe('3.6.16');
+    expect(writtenBy(record('3.6.16', { dataVersion: '3.5.30' }), versions('3.6'))).toBe('3.6.16');
   });
 
   it('is a lower one when etcd took the data down, although nobody saw that', () => {
     const known = record('3.6.16', { dataVersion: '3.6.16' });
-    expect(writtenBy(known, says('3.5'))).toBe('3.6.16');
+    expect(writtenBy(known, versions('3.5'))).toBe('3.6.16');
     expect(writtenBy(known, { kind: 'downgraded', minor: '3.5' })).toBe('3.5');
   });
 
@@ -61,7 +61,7 @@ describe('the version of the data', () => {
     ['3.5', '3.5', '3.5'],
   ])('of 3.7.3, which named %s and now names %s, is %s', (dataMinor, minor, version) => {
     const known = record('3.7.3', { dataVersion: '3.7.3', dataMinor });
-    expect(writtenBy({ ...known, ...withData(known, says(minor)) }, says(minor))).toBe(version);
+    expect(writtenBy({ ...known, ...withData(known, versions(minor)) }, versions(minor))).toBe(version);
   });
 
   it('is none without data', () => {

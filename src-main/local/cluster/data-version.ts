@@ -4,20 +4,20 @@ import type { MemberStatus } from '@shared/contract/members';
 import { flagsFor } from '@shared/etcd/flags';
 import { compareMinors, minorOf, updateOf } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
-import type { DataSays } from '../data/data-says';
+import type { StoredVersions } from '../data/stored-versions';
 import type { ClusterRecord } from '../record/record';
 
 /**
  * The version that wrote the cluster's data: of the last etcd that served with it, or a newer one that the data itself
  * names, or the one that etcd took it down to; a minor version where only that is known. Null when there is no data.
  */
-export function writtenBy({ etcd, dataVersion }: ClusterRecord, says: DataSays): string | null {
-  if (says.kind === 'empty') return null;
-  if (says.kind === 'silent') return dataVersion ?? etcd.version;
+export function writtenBy({ etcd, dataVersion }: ClusterRecord, versions: StoredVersions): string | null {
+  if (versions.kind === 'empty') return null;
+  if (versions.kind === 'silent') return dataVersion ?? etcd.version;
   // With authentication on, members do not tell us of a downgrade.
-  const isKnown = dataVersion !== undefined && says.kind !== 'downgraded';
-  if (isKnown && mayHaveWritten(dataVersion, says.minor)) return dataVersion;
-  return compareMinors(etcd.version, says.minor) === 0 ? etcd.version : says.minor;
+  const isKnown = dataVersion !== undefined && versions.kind !== 'downgraded';
+  if (isKnown && mayHaveWritten(dataVersion, versions.minor)) return dataVersion;
+  return compareMinors(etcd.version, versions.minor) === 0 ? etcd.version : versions.minor;
 }
 
 /** A killed etcd may have had its version only in its log, but it moves data by one minor version at most. */
@@ -29,11 +29,11 @@ function mayHaveWritten(version: string, minor: string): boolean {
 /** The fields of the record once the data was read. An older copy in its place, such as a backup, has its own version. */
 export function withData(
   { dataVersion, dataMinor }: ClusterRecord,
-  says: DataSays,
+  versions: StoredVersions,
 ): Pick<ClusterRecord, 'dataVersion' | 'dataMinor'> {
-  if (says.kind !== 'minor') return { dataVersion, dataMinor };
-  const isOlderCopy = dataMinor !== undefined && compareMinors(says.minor, dataMinor) < 0;
-  return { dataVersion: isOlderCopy ? says.minor : dataVersion, dataMinor: says.minor };
+  if (versions.kind !== 'minor') return { dataVersion, dataMinor };
+  const isOlderCopy = dataMinor !== undefined && compareMinors(versions.minor, dataMinor) < 0;
+  return { dataVersion: isOlderCopy ? versions.minor : dataVersion, dataMinor: versions.minor };
 }
 
 /**

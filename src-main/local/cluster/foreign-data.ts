@@ -1,5 +1,5 @@
 import { Failure } from '../../base/failure';
-import { clusterIdIn, memberIdIn, peerUrlsIn } from '../data/whose-data';
+import { clusterIdIn, memberIdIn, peerUrlsIn } from '../data/identity';
 import { votingNodes } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { peerUrl } from '../process/plan';

@@ -24,7 +24,7 @@ interface Kept {
   readonly launch: (nodes: readonly LocalNode[]) => Promise<unknown>;
 }
 
-/** What becomes of a cluster's nodes when the app closes: they stop, or keep running with direct links. */
+/** Decides what happens to a cluster's nodes when the app closes: they stop, or keep running with direct links. */
 export class KeepRunning {
   readonly #cluster: Kept;
   #isClosing = false;

@@ -1,6 +1,6 @@
 import type { Leader } from '@shared/contract/health';
 import type { LogRow } from '@shared/contract/logs';
-import { setBack } from '../../base/pace/set-back';
+import { clockRollback } from '../../base/scheduling/clock-rollback';
 import { raftEvent } from '../../raft/raft-event';
 
 /** Who leads according to the nodes' logs, which tell it before any status does. Lines of different nodes may arrive in any order. */
@@ -14,12 +14,12 @@ export class LoggedLeader {
 
   /** When the cluster started. It moves back when the clock is set back, as the times of new lines do. */
   get since(): Date {
-    return new Date(this.#since - setBack.look() / 1000);
+    return new Date(this.#since - clockRollback.look() / 1000);
   }
 
   /** The cluster starts at `since`; anything logged before is ignored. */
   begin(since: Date): void {
-    this.#since = since.getTime() + setBack.look() / 1000;
+    this.#since = since.getTime() + clockRollback.look() / 1000;
     this.#latest = null;
     this.#knowsLeader.clear();
   }

@@ -1,6 +1,6 @@
 import { memberList } from '../../etcd/calls/cluster';
 import type { NamedMember } from '../../etcd/calls/cluster';
-import { EtcdChannel } from '../../etcd/links/channel';
+import { EtcdChannel } from '../../etcd/client/channel';
 import { hexId } from '../../etcd/ids';
 import { Failure, isFailure } from '../../base/failure';
 import { runs } from '../node/until-serving';
@@ -34,7 +34,7 @@ export async function joinedCluster(node: LocalNode, all: readonly LocalNode[]):
   return null;
 }
 
-/** Those of the nodes that could start again if they ended now: another one may still hold the last copy of its data. */
+/** The nodes that could start again if they ended now. Any other node may still hold the last copy of its data. */
 export async function restartable(
   nodes: readonly LocalNode[],
   all: readonly LocalNode[],

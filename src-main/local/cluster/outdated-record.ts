@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { peerUrlsIn } from '../data/whose-data';
+import { peerUrlsIn } from '../data/identity';
 import { clientUrl, peerUrl, portIn } from '../process/plan';
 import { hasArgument } from '../process/process-entry';
 import { portsOf } from '../record/ports-of';

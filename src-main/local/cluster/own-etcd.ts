@@ -3,12 +3,12 @@ import type { Cluster } from '@shared/contract/local';
 import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
 import type { ClusterRecord } from '../record/record';
-import type { ClusterSurroundings } from './surroundings';
+import type { ClusterContext } from './context';
 
 /** Finds a cluster's own binary. Throws as `resolve` does, but ETCD_GONE instead of NOT_FOUND, to name the missing binary. */
 export async function ownEtcd(
   { path, version }: ClusterRecord['etcd'],
-  resolve: ClusterSurroundings['resolve'],
+  resolve: ClusterContext['resolve'],
 ): Promise<ClusterRecord['etcd']> {
   try {
     return await resolve(path);

@@ -12,7 +12,7 @@ import type { KeepRunning } from './keep-running';
 import { portTaken, refuseHeldData } from './refusals';
 import { startNodes } from './start-nodes';
 import { drainMs, stopNodes } from './stop-nodes';
-import type { ClusterSurroundings } from './surroundings';
+import type { ClusterContext } from './context';
 
 /** How long a stop waits until it is saved. Milliseconds. */
 const SAVE_FIRST_MS = 200;
@@ -34,9 +34,9 @@ interface RunnerParts {
 /** Starts, stops and kills the processes of a cluster. The caller keeps other actions away (see `Busy`). */
 export class Runner {
   readonly #cluster: RunnerParts;
-  readonly #around: ClusterSurroundings;
+  readonly #around: ClusterContext;
 
-  constructor(cluster: RunnerParts, around: ClusterSurroundings) {
+  constructor(cluster: RunnerParts, around: ClusterContext) {
     this.#cluster = cluster;
     this.#around = around;
   }

@@ -10,7 +10,7 @@ import { CERTIFICATE_FOLDER } from '../process/peer-tls';
 import { type NodeStart, nodeArguments, nodeEnvironment } from '../process/plan';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord, ListensAt } from '../record/record';
-import { databaseOf, minorIn } from '../data/data-says';
+import { databaseOf, minorIn } from '../data/stored-versions';
 import { eraseBlankLog, missingData } from '../data/missing-data';
 import { refuseDataOfOthers, refuseMixedData, refuseTwin } from './foreign-data';
 import { joinedCluster } from './lost-data';

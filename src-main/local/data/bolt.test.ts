@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { allBoltEntries, boltEntries, checksumOf, readBolt } from './bolt';
 import { circle, fileOf, leaf, meta, PAGE, withLarge } from './bolt-pages.fixture';
-import { dataSays, databaseOf } from './data-says';
+import { storedVersions, databaseOf } from './stored-versions';
 
 vi.mock('node:fs', { spy: true });
 
@@ -29,7 +29,7 @@ it('a value is read as the latest transaction left it', () => {
   expect(readBolt(file, 'cluster', 'clusterVersion')?.toString()).toBe('3.6.0');
   expect(readBolt(file, 'cluster', 'none')).toBeNull();
   expect(readBolt(file, 'meta', 'storageVersion')).toBeNull();
-  expect(dataSays([folder, join(folder, 'none')])).toEqual({ kind: 'minor', minor: '3.6' });
+  expect(storedVersions([folder, join(folder, 'none')])).toEqual({ kind: 'minor', minor: '3.6' });
 });
 
 it.each([
@@ -43,13 +43,13 @@ it.each([
   };
   put(folder, 'clusterVersion', '3.5.0');
   put(join(folder, 'other'), 'downgrade', JSON.stringify({ 'target-version': target, enabled }));
-  expect(dataSays([folder, join(folder, 'other')])).toEqual({ kind, minor: '3.5' });
+  expect(storedVersions([folder, join(folder, 'other')])).toEqual({ kind, minor: '3.5' });
 });
 
 it('without a database there is no data, and a damaged one says nothing', () => {
-  expect(dataSays([folder])).toEqual({ kind: 'empty' });
+  expect(storedVersions([folder])).toEqual({ kind: 'empty' });
   writeFileSync(file, 'x');
-  expect(dataSays([folder])).toEqual({ kind: 'silent' });
+  expect(storedVersions([folder])).toEqual({ kind: 'silent' });
 });
 
 it('whatever a file holds, reading it ends', () => {
@@ -67,7 +67,7 @@ it('whatever a file holds, reading it ends', () => {
       mutated[at] = random(3) === 0 ? 0xff : random(256);
     }
     writeFileSync(file, mutated.subarray(0, random(8) === 0 ? random(mutated.length) : undefined));
-    kinds.add(dataSays([folder]).kind);
+    kinds.add(storedVersions([folder]).kind);
   }
   expect(kinds).toEqual(new Set(['minor', 'silent']));
 });

@@ -16,7 +16,7 @@ const ELEMENT = 16;
 const BRANCH = 0x01;
 const LEAF = 0x02;
 /** A page with all that belongs to it is at most this large here: what is looked for is small. Bytes. */
-const MOST_BYTES = 16 * 1024 * 1024;
+const MAX_BYTES = 16 * 1024 * 1024;
 /** A bucket's value begins with the ID of its root page and a sequence number. */
 const BUCKET_HEADER = 16;
 /** The flag of an entry whose value is a bucket. */
@@ -27,7 +27,7 @@ const NO_FREELIST = 2n ** 64n - 1n;
 /** With this count, a freelist has its real length in its first element. */
 const LONG_FREELIST = 0xffff;
 /** Levels of a tree, at most. One with ten million keys has five. */
-const DEEPEST = 32;
+const MAX_DEPTH = 32;
 
 /** The file is no bbolt file, or is damaged. */
 export class BoltDamaged extends Error {}
@@ -90,7 +90,7 @@ export function lastBoltKey(path: string, bucket: string): Buffer | null {
   try {
     const pageAt = pagesOf(descriptor);
     let page = bucketPage(pageAt, bucket);
-    for (let level = 0; level < DEEPEST; level++) {
+    for (let level = 0; level < MAX_DEPTH; level++) {
       const last = (page?.readUInt16LE(10) ?? 0) - 1;
       if (!page || last < 0) return null;
       if (page.readUInt16LE(8) & LEAF) return entryAt(page, last)[0];
@@ -102,11 +102,11 @@ export function lastBoltKey(path: string, bucket: string): Buffer | null {
   }
 }
 
-/** Whether such a bucket has more than `most` entries. Throws as `readBolt`. */
-export function hasMoreEntries(path: string, bucket: string, most: number): boolean {
+/** Whether such a bucket has more than `max` entries. Throws as `readBolt`. */
+export function hasMoreEntries(path: string, bucket: string, max: number): boolean {
   const entries = boltEntries(path, bucket);
   try {
-    for (let count = 0; count <= most; count++) if (entries.next().done) return false;
+    for (let count = 0; count <= max; count++) if (entries.next().done) return false;
     return true;
   } finally {
     entries.return(undefined);
@@ -262,7 +262,7 @@ function readPage(descriptor: number, { id, pageSize, size }: Place): Buffer {
   if (id < META_PAGES || !(at + pageSize <= size)) throw new BoltDamaged();
   const header = readBytes(descriptor, at, HEADER);
   const bytes = (header.readUInt32LE(12) + 1) * pageSize;
-  if (bytes > MOST_BYTES) throw new BoltDamaged();
+  if (bytes > MAX_BYTES) throw new BoltDamaged();
   return readBytes(descriptor, at, Math.min(bytes, size - at));
 }
 
@@ -276,7 +276,7 @@ function readBytes(descriptor: number, at: number, count: number): Buffer {
 /** Finds the value of `key` in the tree under `page`. Reading beyond a page throws a RangeError. */
 function search(pageAt: PageAt, page: Buffer, key: Buffer): Buffer | null {
   let current = page;
-  for (let level = 0; level < DEEPEST; level++) {
+  for (let level = 0; level < MAX_DEPTH; level++) {
     const flags = current.readUInt16LE(8);
     const count = current.readUInt16LE(10);
     if (flags & LEAF) return searchLeaf(current, count, key);
@@ -322,7 +322,7 @@ function childAt(branch: Buffer, index: number): readonly [firstKey: Buffer, id:
 function* entriesUnder(pageAt: PageAt, page: Buffer, check?: OrderCheck, level = 0): Generator<Entry> {
   const flags = page.readUInt16LE(8);
   const count = page.readUInt16LE(10);
-  if ((flags !== LEAF && flags !== BRANCH) || level === DEEPEST) throw new BoltDamaged();
+  if ((flags !== LEAF && flags !== BRANCH) || level === MAX_DEPTH) throw new BoltDamaged();
   if (count === 0 && (level > 0 || flags === BRANCH)) throw new BoltDamaged();
   for (let index = 0; index < count; index++) {
     if (flags & LEAF) {

@@ -3,10 +3,10 @@ import { cp, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Failure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
-import { refuseForeign } from '../../base/files/own-folder';
-import { PRIVATE_FOLDER } from '../../base/private';
+import { assertFolderIsOurs } from '../../base/files/own-folder';
+import { PRIVATE_FOLDER } from '../../base/files/modes';
 
-/** Whether nothing is at that path. What cannot be looked at is not gone. */
+/** Whether nothing is at that path. A path that cannot be checked does not count as gone. */
 export function isGone(folder: string): boolean {
   try {
     return lstatSync(folder, { throwIfNoEntry: false }) === undefined;
@@ -20,10 +20,10 @@ export function refuseGoneCluster(folder: string): void {
   if (isGone(folder)) throw new Failure('CLUSTER_FOLDER_GONE', { path: folder });
 }
 
-/** Makes a node's folder unless it exists. Throws as `refuseForeign`, `refuseGoneCluster` and `fileFailure`. */
+/** Makes a node's folder unless it exists. Throws as `assertFolderIsOurs`, `refuseGoneCluster` and `fileFailure`. */
 export function makeNodeFolder(folder: string): void {
   try {
-    refuseForeign(folder);
+    assertFolderIsOurs(folder);
     refuseGoneCluster(dirname(folder));
     mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
   } catch (error) {
@@ -31,7 +31,7 @@ export function makeNodeFolder(folder: string): void {
   }
 }
 
-/** Of a folder that is a link, only the link is deleted. */
+/** Deletes a folder. For a symbolic link, deletes only the link. */
 export async function erase(folder: string): Promise<void> {
   try {
     await rm(folder, { recursive: true, force: true, maxRetries: 3 });
@@ -45,7 +45,7 @@ export function copyOf(dataFolder: string): string {
   return `${dataFolder}-copy`;
 }
 
-/** Where a folder is made until it is whole. */
+/** The temporary path of a folder that is still being written. */
 export function unfinishedOf(folder: string): string {
   return `${folder}.unfinished`;
 }

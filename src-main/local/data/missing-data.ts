@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemErrorCode } from '../../base/failure';
 import { erase } from './folders';
-import { databaseOf } from './data-says';
+import { databaseOf } from './stored-versions';
 import { isBlank } from './wal';
 
 /**

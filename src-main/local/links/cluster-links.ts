@@ -8,7 +8,7 @@ import { peerSocket, takesPeerSocket } from '../process/peer-socket';
 import type { ListensAt } from '../record/record';
 import { rulesOf, withoutNode } from './faults';
 import type { Links } from './links';
-import type { Place } from './protocol';
+import type { ListenAddress } from './protocol';
 
 interface Linked {
   readonly id: string;
@@ -41,19 +41,19 @@ export class ClusterLinks {
   }
 
   /**
-   * Leads the links of a node that is about to start through the app, and returns where its etcd is to listen. That is a
-   * socket where possible, and otherwise a port with TLS. Does not wait until they are open, since etcd tries again.
-   * Throws NO_FREE_PORTS.
+   * Routes the links of a node that is about to start through the proxy, and returns where its etcd is to listen. That
+   * is a socket where possible, and otherwise a port with TLS. Does not wait until they are open, since etcd tries
+   * again. Throws NO_FREE_PORTS.
    */
   async lead(node: LocalNode): Promise<ListensAt> {
     const listensAt = takesPeerSocket(node.folder) ? 'socket' : await this.#links.choosePort();
-    // Rules go by ports, and it may be new or have other ones.
+    // Rules are keyed by port, and this node may be new or have changed its ports.
     await this.#rule();
     this.#open(node, placeOf(node, listensAt, true));
     return listensAt;
   }
 
-  /** Leads the links of a node that runs since an earlier app through this one: they have led nowhere since that ended. */
+  /** Reopens the links of a node that an earlier run of the app started. They have been down since that run ended. */
   adopt(node: LocalNode): void {
     const { listensAt, hasPeerTls = false } = node.record;
     if (listensAt !== undefined) this.#open(node, placeOf(node, listensAt, hasPeerTls));
@@ -68,7 +68,7 @@ export class ClusterLinks {
 
   /** Closes the links of a node that has ended, so that its port is free. Without any node, all faults are over. */
   async close(node: LocalNode): Promise<void> {
-    // It may have another one soon.
+    // Read now, because the node may get another port meanwhile.
     const { peerPort } = node.record;
     if (!this.#cluster.nodes.some(({ lives }) => lives)) await this.heal(null);
     await (this.#ports.delete(peerPort) ? this.#links.close(peerPort) : this.#links.closed(peerPort));
@@ -108,7 +108,7 @@ export class ClusterLinks {
     if (from && to) await this.#links.drop(from.record.peerPort, to.record.peerPort);
   }
 
-  #open(node: LocalNode, place: Place): void {
+  #open(node: LocalNode, place: ListenAddress): void {
     const { peerPort } = node.record;
     this.#ports.add(peerPort);
     void this.#links.open(peerPort, place);
@@ -150,7 +150,7 @@ export class ClusterLinks {
   }
 }
 
-function placeOf({ folder }: LocalNode, listensAt: ListensAt, hasTls: boolean): Place {
+function placeOf({ folder }: LocalNode, listensAt: ListensAt, hasTls: boolean): ListenAddress {
   if (listensAt === 'socket') return peerSocket(folder);
   return hasTls ? { tlsPort: listensAt } : listensAt;
 }

@@ -2,13 +2,16 @@ import type { LinkFault, LinkTrouble } from '@shared/contract/links';
 import { troubleOf } from '@shared/contract/links';
 import type { LinkRule, RuledLink } from './protocol';
 
-/** A node as faults name it, and as links do. */
+/** A node's name, which faults use, and its peer port, which links use. */
 export interface LinkedNode {
   readonly name: string;
   readonly peerPort: number;
 }
 
-/** The disturbed ways of a cluster with these faults. Where several meet, the worst of each kind counts, and the first flap. */
+/**
+ * The rule for each direction that these faults affect. Where faults overlap, the worst value of each kind and the
+ * first flap apply.
+ */
 export function rulesOf(faults: readonly LinkFault[], nodes: readonly LinkedNode[]): readonly RuledLink[] {
   return nodes.flatMap((from) =>
     nodes.flatMap((to) => {

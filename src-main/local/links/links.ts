@@ -3,28 +3,28 @@ import { errorText, systemErrorCode } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
-import { Backoff } from '../../base/pace/backoff';
+import { Backoff } from '../../base/scheduling/backoff';
 import { portHolder } from '../process/port-holder';
 import { findPorts, firstPort } from '../process/ports';
-import { Carrier } from './carrier';
-import type { LinkAnswer, LinkRequest, LinkTask, Place, RuledLink } from './protocol';
+import { LinkProxy } from './link-proxy';
+import type { LinkAnswer, LinkRequest, LinkTask, ListenAddress, RuledLink } from './protocol';
 
 export interface LinksOptions {
-  /** The built thread that carries the links; null carries them in this one, for tests. */
+  /** The built worker script of the proxy. Tests pass null to run it in this thread. */
   readonly thread: string | null;
   readonly log: Log;
 }
 
-/** A carrier and the way to talk to it. */
-interface Carrying {
+/** A running proxy, and how to send it requests. */
+interface RunningProxy {
   readonly post: (request: LinkRequest) => void;
   readonly end: () => unknown;
 }
 
 /** The way to a node. */
 interface Link {
-  readonly listens: Place;
-  /** Whether it is tried to open already, again and again. */
+  readonly listens: ListenAddress;
+  /** Whether a loop is already retrying to open it. */
   isReopening: boolean;
 }
 
@@ -39,20 +39,21 @@ const HANGS_AFTER_MS = 30_000;
 const FAR = 10_000;
 
 /**
- * The links between the nodes of all clusters, which go through this app so that it can cut them, delay them and slow them
- * down. A thread of its own carries them, started with the first link: a busy engine must not look like a bad network.
+ * The links between the nodes of all clusters, which go through this app so that it can cut them, delay them and slow
+ * them down. The proxy runs in its own thread, started with the first link, so that a busy engine does not look like a
+ * bad network.
  */
 export class Links implements Disposable {
   /** Peer ports that other programs have, with the PID of each; null where the system hides it. */
   readonly taken = new Map<number, number | null>();
   readonly #options: LinksOptions;
   readonly #waiting = new Map<number, Waiting>();
-  /** What the thread is to do, should it have to start again. */
+  /** The open links, which are restored when the thread restarts. */
   readonly #open = new Map<number, Link>();
   readonly #rules = new Map<string, readonly RuledLink[]>();
-  readonly #listening = new Set<Place>();
+  readonly #listening = new Set<ListenAddress>();
   readonly #closing = new Map<number, Promise<void>>();
-  #carrying: Carrying | null = null;
+  #running: RunningProxy | null = null;
   readonly #ends = new Backoff();
   /** Ends when another thread may start. */
   #rest: Promise<void> = Promise.resolve();
@@ -65,7 +66,7 @@ export class Links implements Disposable {
 
   /** Starts the thread, so that the first link does not wait for it. */
   warm(): void {
-    this.#carrier();
+    this.#proxy();
   }
 
   /** A port that is free for a node to listen at, given out once until `close`. Throws NO_FREE_PORTS. */
@@ -80,14 +81,14 @@ export class Links implements Disposable {
   }
 
   /**
-   * Leads what arrives at `port` to `listens`, and resolves once it does. A node without its links is alone, so this goes on while
-   * another program has the port, until `close`.
+   * Forwards `port` to `listens`, and resolves once that works. While another program has the port, it retries until
+   * `close`, because the node is isolated without it.
    */
-  async open(port: number, listens: Place): Promise<void> {
+  async open(port: number, listens: ListenAddress): Promise<void> {
     await this.#reopen(port, this.#add(port, listens));
   }
 
-  #add(port: number, listens: Place): Link {
+  #add(port: number, listens: ListenAddress): Link {
     const link = { listens, isReopening: false };
     this.#listening.add(addressOf(listens));
     this.#open.set(port, link);
@@ -132,7 +133,7 @@ export class Links implements Disposable {
     await this.#closing.get(port);
   }
 
-  /** Disturbs the links of a cluster like this, and no other ones of it. */
+  /** Replaces the rules for a cluster's links. */
   async rule(cluster: string, links: readonly RuledLink[]): Promise<void> {
     if (links.length === 0 && !this.#rules.has(cluster)) return;
     if (links.length === 0) this.#rules.delete(cluster);
@@ -147,13 +148,13 @@ export class Links implements Disposable {
 
   async dispose(): Promise<void> {
     this.#isDisposed = true;
-    await this.#carrying?.end();
+    await this.#running?.end();
   }
 
   async #do(task: LinkTask): Promise<void> {
     await this.#rest;
     if (this.#isDisposed) return;
-    const { post, end } = this.#carrier();
+    const { post, end } = this.#proxy();
     const hung = setTimeout(() => void end(), HANGS_AFTER_MS).unref();
     await new Promise<void>((resolve, reject) => {
       const id = ++this.#last;
@@ -162,21 +163,21 @@ export class Links implements Disposable {
     }).finally(() => clearTimeout(hung));
   }
 
-  #carrier(): Carrying {
-    this.#carrying ??= this.#options.thread === null ? this.#here() : this.#inThread(this.#options.thread);
-    return this.#carrying;
+  #proxy(): RunningProxy {
+    this.#running ??= this.#options.thread === null ? this.#here() : this.#inThread(this.#options.thread);
+    return this.#running;
   }
 
-  #here(): Carrying {
+  #here(): RunningProxy {
     const { port1, port2 } = new MessageChannel();
-    new Carrier(port2);
+    new LinkProxy(port2);
     port1.on('message', (answer: LinkAnswer) => this.#answered(answer));
     port1.unref();
     port2.unref();
     return { post: (request) => port1.postMessage(request), end: () => port1.close() };
   }
 
-  #inThread(file: string): Carrying {
+  #inThread(file: string): RunningProxy {
     const thread = new Worker(file);
     thread.on('message', (answer: LinkAnswer) => this.#answered(answer));
     thread.on('error', (error) => {
@@ -196,7 +197,7 @@ export class Links implements Disposable {
 
   /** Without their links the nodes would lose each other, so another thread takes over. */
   #ended(): void {
-    this.#carrying = null;
+    this.#running = null;
     for (const { reject } of this.#waiting.values()) reject(new Error('ended'));
     this.#waiting.clear();
     if (this.#isDisposed) return;
@@ -212,6 +213,6 @@ export class Links implements Disposable {
   }
 }
 
-function addressOf(place: Place): number | string {
+function addressOf(place: ListenAddress): number | string {
   return typeof place === 'object' ? place.tlsPort : place;
 }

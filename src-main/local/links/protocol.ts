@@ -6,7 +6,7 @@ export interface Flap {
   readonly downMs: number;
 }
 
-/** How the way from one node to another is disturbed. */
+/** The faults on one direction of a link. */
 export interface LinkRule {
   /** Nothing arrives: connections are closed and refused. */
   readonly cut: boolean;
@@ -14,13 +14,13 @@ export interface LinkRule {
   readonly flap: Flap | null;
   /** Milliseconds. */
   readonly delayMs: number;
-  /** Each piece is delayed by up to so much more, in order all the same. Milliseconds. */
+  /** The most random delay that is added to each chunk. Chunks stay in order. Milliseconds. */
   readonly jitterMs: number;
   /** null for no limit. */
   readonly bytesPerSecond: number | null;
 }
 
-/** The way from the node with one peer port to the node with another, and what disturbs it. */
+/** One direction of a link, by the peer ports of its nodes, and its rule. */
 export interface RuledLink {
   readonly from: number;
   readonly to: number;
@@ -28,15 +28,15 @@ export interface RuledLink {
 }
 
 /** A port of 127.0.0.1, plain or with TLS, or the path of a socket. */
-export type Place = number | { readonly tlsPort: number } | string;
+export type ListenAddress = number | { readonly tlsPort: number } | string;
 
 /** `port` is where the others reach the node, `listens` where its etcd really listens. */
 export type LinkTask =
-  | { readonly kind: 'open'; readonly port: number; readonly listens: Place }
+  | { readonly kind: 'open'; readonly port: number; readonly listens: ListenAddress }
   | { readonly kind: 'close'; readonly port: number }
-  /** The only rules from now on. */
+  /** Replaces all rules. */
   | { readonly kind: 'rule'; readonly links: readonly RuledLink[] }
-  /** Closes the connections of both ways between two nodes once. */
+  /** Closes the connections in both directions between two nodes once. */
   | { readonly kind: 'drop'; readonly between: readonly [number, number] };
 
 export interface LinkRequest {

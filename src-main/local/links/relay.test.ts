@@ -36,11 +36,11 @@ async function linked(place: string) {
   const node = createServer({ allowHalfOpen: true }).listen(
     place === 'socket' ? { path } : { port: 0, host: '127.0.0.1' },
   );
-  const door = createServer({ allowHalfOpen: true }).listen(0, '127.0.0.1');
-  await Promise.all([once(node, 'listening'), once(door, 'listening')]);
-  const { port } = door.address() as AddressInfo;
+  const peerListener = createServer({ allowHalfOpen: true }).listen(0, '127.0.0.1');
+  await Promise.all([once(node, 'listening'), once(peerListener, 'listening')]);
+  const { port } = peerListener.address() as AddressInfo;
   const asking = connect({ port, host: '127.0.0.1', allowHalfOpen: true, noDelay: true });
-  const [accepted] = (await once(door, 'connection')) as [Socket];
+  const [accepted] = (await once(peerListener, 'connection')) as [Socket];
   let rule: LinkRule | null = null;
   const listens = place === 'socket' ? path : (node.address() as AddressInfo).port;
   const relay = new Relay(accepted, { port, listens, ruleOf: () => rule });
@@ -48,17 +48,17 @@ async function linked(place: string) {
   ends.push(() => {
     relay.close();
     for (const socket of [asking, asked]) socket.destroy();
-    for (const server of [node, door]) server.close();
+    for (const server of [node, peerListener]) server.close();
   });
-  const obey = (next: LinkRule | null) => {
+  const applyRules = (next: LinkRule | null) => {
     rule = next;
-    relay.obey();
+    relay.applyRules();
   };
-  return { asking, asked, obey, closed: once(accepted, 'close') };
+  return { asking, asked, applyRules, closed: once(accepted, 'close') };
 }
 
 /** Reads with pauses, until it has so many bytes or the other side has ended. */
-function read(socket: Socket, most = Infinity): Promise<Buffer> {
+function read(socket: Socket, max = Infinity): Promise<Buffer> {
   const parts: Buffer[] = [];
   return new Promise((resolve, reject) => {
     let length = 0;
@@ -67,7 +67,7 @@ function read(socket: Socket, most = Infinity): Promise<Buffer> {
     socket.on('data', (bytes) => {
       parts.push(bytes);
       length += bytes.length;
-      if (length >= most) done();
+      if (length >= max) done();
       if (parts.length % 4 !== 0) return;
       socket.pause();
       setTimeout(() => socket.resume(), 2);
@@ -90,9 +90,9 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
       ['a snapshot while the rule changes', SNAPSHOT, RULES],
       ['a stream while the rule changes', STREAM, RULES],
     ])('brings slow readers each byte of %s', async (_, head, rules) => {
-      const { asking, asked, obey } = await linked(place);
+      const { asking, asked, applyRules } = await linked(place);
       let turn = 0;
-      const changes = setInterval(() => obey(rules[turn++ % rules.length] ?? null), 7);
+      const changes = setInterval(() => applyRules(rules[turn++ % rules.length] ?? null), 7);
       ends.push(() => clearInterval(changes));
       asking.write(Buffer.concat([head, MUCH]));
       asked.write(MUCH);
@@ -105,8 +105,8 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
     });
 
     it.each([1, 7, 60, 1000])('passes on requests that come in pieces of %i bytes', async (size) => {
-      const { asking, asked, obey } = await linked(place);
-      obey({ ...FREE, delayMs: 2 });
+      const { asking, asked, applyRules } = await linked(place);
+      applyRules({ ...FREE, delayMs: 2 });
       const nameless =
         'GET /version HTTP/1.1\r\n\r\nPOST /leases HTTP/1.1\r\nContent-Length: 6\r\n\r\na\r\n\r\nb';
       const sent = Buffer.concat([Buffer.from(nameless), SNAPSHOT, MUCH.subarray(0, 50)]);
@@ -120,8 +120,8 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
     });
 
     it.each([0, 50])('brings all that the node sent before it closed, %i ms late', async (delayMs) => {
-      const { asking, asked, obey, closed } = await linked(place);
-      obey({ ...FREE, delayMs });
+      const { asking, asked, applyRules, closed } = await linked(place);
+      applyRules({ ...FREE, delayMs });
       asking.write(STREAM);
       await read(asked, STREAM.length);
       asked.end(MUCH, () => asked.destroy());
@@ -133,8 +133,8 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
       ['request', SNAPSHOT],
       ['answer', STREAM],
     ])('answers one who has ended its half, with a late %s', async (_, head) => {
-      const { asking, asked, obey, closed } = await linked(place);
-      obey({ ...FREE, delayMs: 50 });
+      const { asking, asked, applyRules, closed } = await linked(place);
+      applyRules({ ...FREE, delayMs: 50 });
       asking.end(Buffer.concat([head, MUCH]));
       expectSame(await read(asked), head, MUCH);
       asked.end(MUCH);
@@ -143,15 +143,15 @@ describe.each(process.platform === 'win32' ? ['port'] : ['port', 'socket'])(
     });
 
     it('that is throttled brings a large piece bit by bit, and the rest once it is healed', async () => {
-      const { asking, asked, obey } = await linked(place);
-      obey({ ...FREE, bytesPerSecond: 10_000 });
+      const { asking, asked, applyRules } = await linked(place);
+      applyRules({ ...FREE, bytesPerSecond: 10_000 });
       const sent = Buffer.concat([SNAPSHOT, MUCH.subarray(0, 60_000)]);
       const received = read(asked);
       asking.end(sent);
       const [first] = (await once(asked, 'data')) as [Buffer];
       // As much takes 5 s, after which etcd gives up on a silent connection.
       expect(first.length).toBeLessThan(50_000);
-      obey(null);
+      applyRules(null);
       expectSame(await received, sent);
     });
   },

@@ -1,6 +1,6 @@
 /** etcd's own heads have about ten lines and less than a kilobyte. */
-const MOST_BYTES = 4096;
-const MOST_LINES = 32;
+const MAX_BYTES = 4096;
+const MAX_LINES = 32;
 /** The only names under which our nodes reach each other. A page whose own name leads here sends that one. */
 const OUR_HOST = /^(?:127\.0\.0\.1|localhost)(?::\d+)?$/;
 const END = Buffer.from('\r\n\r\n');
@@ -22,13 +22,13 @@ export interface RequestHead {
 
 /** Reads the head of a request; null while it is not whole. Throws for a head that etcd would not send. */
 export function readHead(bytes: Buffer): RequestHead | null {
-  const end = bytes.subarray(0, MOST_BYTES).indexOf(END);
+  const end = bytes.subarray(0, MAX_BYTES).indexOf(END);
   if (end < 0) {
-    if (bytes.length >= MOST_BYTES) throw new RangeError('long');
+    if (bytes.length >= MAX_BYTES) throw new RangeError('long');
     return null;
   }
-  const [first = '', ...lines] = bytes.toString('latin1', 0, end).split('\r\n', MOST_LINES + 1);
-  if (lines.length === MOST_LINES) throw new RangeError('long');
+  const [first = '', ...lines] = bytes.toString('latin1', 0, end).split('\r\n', MAX_LINES + 1);
+  if (lines.length === MAX_LINES) throw new RangeError('long');
   const headers = new Map<string, string>();
   for (const line of lines) {
     const colon = line.indexOf(':');

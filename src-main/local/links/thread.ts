@@ -1,5 +1,5 @@
 import { parentPort } from 'node:worker_threads';
-import { Carrier } from './carrier';
+import { LinkProxy } from './link-proxy';
 
 // The thread that carries the links between nodes, so that a busy engine never looks like a slow network.
-if (parentPort) new Carrier(parentPort);
+if (parentPort) new LinkProxy(parentPort);

@@ -1,6 +1,6 @@
 import type { MemberStatus } from '@shared/contract/members';
 import { status } from '../../etcd/calls/maintenance';
-import type { EtcdChannel } from '../../etcd/links/channel';
+import type { EtcdChannel } from '../../etcd/client/channel';
 import { saveCommit } from './save-index';
 
 /** After this long another entry is added, because the log may have gone back meanwhile. Milliseconds. */

@@ -1,6 +1,6 @@
 import { access } from 'node:fs/promises';
 import { Failure } from '../../base/failure';
-import { onDisk } from '../../base/files/file-failure';
+import { withFileFailures } from '../../base/files/file-failure';
 import { copy, copyOf, erase } from '../data/folders';
 import { isUnused } from '../data/missing-data';
 import type { LocalNode } from '../node/node';
@@ -18,7 +18,7 @@ interface DamagedIn {
   readonly save: () => Promise<void>;
 }
 
-/** What can happen to the data of a node: its disk dies, or an old backup takes its place. */
+/** Simulates faults of a node's data: its disk dies, or an old backup takes its place. */
 export class DataFaults {
   readonly #cluster: DamagedIn;
 
@@ -59,7 +59,7 @@ export class DataFaults {
   useCopy(node: LocalNode): Promise<void> {
     return this.#cluster.during(node.name, async () => {
       if (!node.record.copiedAt) throw new Failure('NOT_FOUND', { what: 'copy', name: node.name });
-      await onDisk(copyOf(node.dataFolder), 'read', () => access(copyOf(node.dataFolder)));
+      await withFileFailures(copyOf(node.dataFolder), 'read', () => access(copyOf(node.dataFolder)));
       await this.#cluster.refuseCopy(node, copyOf(node.dataFolder));
       await this.#cluster.kill(node);
       await copy(copyOf(node.dataFolder), node.dataFolder);

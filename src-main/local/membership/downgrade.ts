@@ -1,9 +1,9 @@
 import { awaitsDowngrade, type MemberRow } from '@shared/contract/members';
 import { compareMinors } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
-import type { EtcdctlCommand } from '../../base/recorder';
+import type { EtcdctlCommand } from '../../base/etcdctl/recorder';
 import { cancelDowngrade } from '../../etcd/calls/cluster';
-import type { EtcdChannel } from '../../etcd/links/channel';
+import type { EtcdChannel } from '../../etcd/client/channel';
 
 /* While a downgrade is enabled, etcd adds a new member, but its process exits at once, whichever version it runs. */
 

@@ -2,8 +2,8 @@ import { Failure, isFailure } from '../../base/failure';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { status } from '../../etcd/calls/maintenance';
 import { hexId } from '../../etcd/ids';
-import { EtcdChannel } from '../../etcd/links/channel';
-import { showsLife } from '../../etcd/verdict';
+import { EtcdChannel } from '../../etcd/client/channel';
+import { endpointAnswered } from '../../etcd/retry-verdict';
 import { isElsewhere } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { portIn } from '../process/plan';
@@ -25,7 +25,7 @@ export async function healthOf({ name, clientUrls: [url] }: NamedMember): Promis
   } catch (error) {
     if (!isFailure(error)) throw error;
     if (error.code === 'ENDPOINT_UNREACHABLE' || error.code === 'NO_LEADER') return 'down';
-    return channel && showsLife(error) ? 'up' : 'unknown';
+    return channel && endpointAnswered(error) ? 'up' : 'unknown';
   } finally {
     channel?.dispose();
   }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { MemberCalls } from './member-calls';
-import type { MembersOf } from './members-of';
+import type { MembershipContext } from './context';
 
 const running = { name: 'n3', process: { pausedSince: null }, record: {} };
 const cutOff = (node: string): Pick<LastingFault, 'fault'> => ({ fault: { kind: 'cut-off', node } });
@@ -14,7 +14,7 @@ function mayPass(failure: Failure, third: object, faults: readonly object[]): bo
   const cluster = {
     nodes: [changed, { ...running, name: 'n2', serves: true }, third],
     links: { faults },
-  } as unknown as MembersOf;
+  } as unknown as MembershipContext;
   return new MemberCalls(cluster).mayPass(failure, changed);
 }
 

@@ -4,15 +4,15 @@ import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { memberList, type NamedMember } from '../../etcd/calls/cluster';
-import { EtcdChannel } from '../../etcd/links/channel';
+import { EtcdChannel } from '../../etcd/client/channel';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { isElsewhere, memberOf } from '../node/member-of';
 import { clientUrl } from '../process/plan';
 import { awayElsewhere } from './elsewhere';
-import type { MembersOf } from './members-of';
+import type { MembershipContext } from './context';
 
-type Called = Pick<MembersOf, 'nodes' | 'observer' | 'links'>;
+type Called = Pick<MembershipContext, 'nodes' | 'observer' | 'links'>;
 
 /**
  * etcd changes who its members are only when they have been connected for 5 s, and while somebody leads, so that is waited for.
@@ -68,7 +68,7 @@ export class MemberCalls {
     }
   }
 
-  /** Why the members are not connected although all nodes serve: the one that is missing is none of them. */
+  /** Why the members are not connected although all nodes serve: the missing member is not one of our nodes. */
   #blamed(failure: Failure, node: LocalNode, members: readonly NamedMember[]): Failure {
     const other = members.find((member) => isElsewhere(member, this.#cluster.nodes));
     const allServe = this.#others(node).every(({ serves, record }) => serves || record.joins);

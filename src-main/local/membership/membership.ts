@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import type { FailureData } from '@shared/contract/base/failures';
-import { MOST_NODES } from '@shared/contract/local';
+import { MAX_NODES } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { keepsStatus } from '@shared/contract/members';
 import { forgetsLearners } from '@shared/etcd/known-bugs';
 import { quorumOf } from '@shared/etcd/quorum';
 import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
-import { pause, soon } from '../../base/live';
+import { pause, waitAtMost } from '../../base/live';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { addLearner, memberList, moveLeader, promoteMember, removeMember } from '../../etcd/calls/cluster';
 import { hexId } from '../../etcd/ids';
-import type { EtcdChannel } from '../../etcd/links/channel';
+import type { EtcdChannel } from '../../etcd/client/channel';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
@@ -24,7 +24,7 @@ import { retireCopies } from './data-faults';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { awayElsewhere, healthOf, portsElsewhere } from './elsewhere';
 import { AGAIN_MS, MemberCalls } from './member-calls';
-import type { MembersOf } from './members-of';
+import type { MembershipContext } from './context';
 import { Moves } from './moves';
 import { Proposal } from './proposal';
 import { saveCommit, saveIndex } from './save-index';
@@ -35,18 +35,19 @@ const PREPARES_WITHIN_MS = 1000;
 const waiting: ReadonlySet<string> = new Set(['LEARNER_BEHIND', 'MEMBERS_NEED_USER']);
 
 /**
- * Who the members of a local cluster are. A new node joins as a learner, which costs no quorum, and gets its vote when it has
- * caught up. What a node is to become stands in its record, so that a start of the app goes on where another one ended.
+ * Adds and removes the members of a local cluster. A new node joins as a learner, which does not affect the quorum, and
+ * is promoted when it has caught up. Its record stores its target role, so that the app can resume the change after a
+ * restart.
  */
 export class Membership {
   readonly moves: Moves;
-  readonly #cluster: MembersOf;
+  readonly #cluster: MembershipContext;
   readonly #members: MemberCalls;
   readonly #settling = new Set<LocalNode>();
   readonly #catchingUp = new CatchingUp();
   #underWay: FailureData<'BUSY'> | null = null;
 
-  constructor(cluster: MembersOf) {
+  constructor(cluster: MembershipContext) {
     this.#cluster = cluster;
     this.#members = new MemberCalls(cluster);
     this.moves = new Moves(cluster, this.#members);
@@ -55,10 +56,10 @@ export class Membership {
   /** Adds a node and starts it; returns its name. Leaves nothing behind when the members refuse it; after JOIN_UNCONFIRMED it stays. */
   async add(votes: boolean): Promise<string> {
     const { nodes, refuseUnusableEtcd, reserved, insert, drop, start } = this.#cluster;
-    if (nodes.length >= MOST_NODES)
+    if (nodes.length >= MAX_NODES)
       throw new Failure('BAD_INPUT', {
         field: 'size',
-        reason: { kind: 'other-type', expected: `<=${MOST_NODES}`, received: String(nodes.length + 1) },
+        reason: { kind: 'other-type', expected: `<=${MAX_NODES}`, received: String(nodes.length + 1) },
       });
     // When nobody lists the members, the join fails and says why.
     const members = await this.#members.list();
@@ -171,7 +172,7 @@ export class Membership {
     const isUnused = (node: LocalNode) => node.serves && this.#members.row(node)?.status?.revision === '1';
     if (nodes.length < 2 || !nodes.every(isUnused)) return;
     const saved = this.#members.ask(null, (channel) => saveIndex(channel, this.#cluster));
-    await soon(saved, PREPARES_WITHIN_MS);
+    await waitAtMost(saved, PREPARES_WITHIN_MS);
   }
 
   /** Gives a learner a vote as soon as it has caught up. */
@@ -260,7 +261,7 @@ export class Membership {
   }
 
   #roomForLearners(members: readonly NamedMember[]): number {
-    return this.#cluster.mostLearners() - members.filter(({ isLearner }) => isLearner).length;
+    return this.#cluster.maxLearners() - members.filter(({ isLearner }) => isLearner).length;
   }
 
   /** Throws when there is no room for another learner, or when a permanent one would take the last place that a voter needs. */

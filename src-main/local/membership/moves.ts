@@ -3,8 +3,8 @@ import { errorText, Failure, isFailure } from '../../base/failure';
 import { memberList, type NamedMember, updateMember } from '../../etcd/calls/cluster';
 import { Auth } from '../../etcd/gen/auth_pb';
 import { hexId } from '../../etcd/ids';
-import type { EtcdChannel } from '../../etcd/links/channel';
-import { databaseOf, hasAuthIn } from '../data/data-says';
+import type { EtcdChannel } from '../../etcd/client/channel';
+import { databaseOf, hasAuthIn } from '../data/stored-versions';
 import { memberOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import type { NodeProcess } from '../process/node-process';
@@ -13,17 +13,17 @@ import { checkPorts, consecutive } from '../process/ports';
 import { retireCopies } from './data-faults';
 import { portsElsewhere } from './elsewhere';
 import type { MemberCalls } from './member-calls';
-import type { MembersOf } from './members-of';
+import type { MembershipContext } from './context';
 import { saveCommit } from './save-index';
 
 /** Moves nodes to other ports, and keeps their addresses in the member list up to date. */
 export class Moves {
-  readonly #cluster: MembersOf;
+  readonly #cluster: MembershipContext;
   readonly #members: MemberCalls;
   /** The processes whose ports the members know. */
   readonly #placed = new WeakSet<NodeProcess>();
 
-  constructor(cluster: MembersOf, members: MemberCalls) {
+  constructor(cluster: MembershipContext, members: MemberCalls) {
     this.#cluster = cluster;
     this.#members = members;
   }

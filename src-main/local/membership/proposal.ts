@@ -1,5 +1,5 @@
 import { Failure, isFailure } from '../../base/failure';
-import { verdictOf } from '../../etcd/verdict';
+import { retryVerdictOf } from '../../etcd/retry-verdict';
 
 /**
  * One change of the members, over all its attempts. A leader keeps a proposal that it could not commit, and commits it when the quorum
@@ -18,7 +18,7 @@ export class Proposal {
     try {
       await call;
     } catch (error) {
-      if (isFailure(error) && verdictOf(error) === 'unclear') this.#isUnanswered = true;
+      if (isFailure(error) && retryVerdictOf(error) === 'unclear') this.#isUnanswered = true;
       throw error;
     }
   }

@@ -1,7 +1,7 @@
 import type { MemberStatus } from '@shared/contract/members';
 import type { NamedMember } from '../../etcd/calls/cluster';
 import { isUnused } from '../data/missing-data';
-import { clusterIdIn, listsMember, memberIdIn } from '../data/whose-data';
+import { clusterIdIn, listsMember, memberIdIn } from '../data/identity';
 import type { LocalNode } from '../node/node';
 import { saysRemoved } from '../node/node-fate';
 import { memberOf } from '../node/member-of';

@@ -2,8 +2,8 @@ import { compareMinors } from '@shared/etcd/versions';
 import { isFailure } from '../../base/failure';
 import { alarms } from '../../etcd/calls/maintenance';
 import { Auth } from '../../etcd/gen/auth_pb';
-import type { EtcdChannel } from '../../etcd/links/channel';
-import type { MembersOf } from './members-of';
+import type { EtcdChannel } from '../../etcd/client/channel';
+import type { MembershipContext } from './context';
 
 const ROLE = 'quorate-save-index';
 
@@ -12,7 +12,10 @@ const ROLE = 'quorate-save-index';
  * that, 3.5 (seen with 3.5.30) applies the change again and marks the new member as removed, and 3.6 then shuts it out for good.
  * Adding and deleting a role forces the save, and changes no key or revision. Failed calls are ignored.
  */
-export async function saveIndex(channel: EtcdChannel, { etcdVersion, did }: MembersOf): Promise<void> {
+export async function saveIndex(
+  channel: EtcdChannel,
+  { etcdVersion, did }: MembershipContext,
+): Promise<void> {
   if (compareMinors(etcdVersion(), '3.5') >= 0) return;
   const calls = {
     add: () => channel.unary(Auth.method.roleAdd, { name: ROLE }),

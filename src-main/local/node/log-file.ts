@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, readSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
-import { refuseForeign } from '../../base/files/own-folder';
+import { assertFolderIsOurs } from '../../base/files/own-folder';
 import { openRegularSync } from '../../base/files/regular-file';
-import { PRIVATE_FILE } from '../../base/private';
+import { PRIVATE_FILE } from '../../base/files/modes';
 import { fileFailure } from '../../base/files/file-failure';
 import { parseLogLine } from '../../logs/record';
 
@@ -83,7 +83,7 @@ export function cutLargeLog(file: string): void {
   try {
     const { size } = statSync(file);
     if (size <= CUT_BYTES) return;
-    refuseForeign(file);
+    assertFolderIsOurs(file);
     const end = Buffer.alloc(ROTATE_BYTES);
     withFile(file, 'read', (descriptor) => readSync(descriptor, end, 0, end.length, size - end.length));
     // Before the copy, which a full disk would refuse.

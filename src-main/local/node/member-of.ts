@@ -17,7 +17,7 @@ export function memberOf(
   );
 }
 
-/** Whether a member is none of the nodes, because it was added by hand. */
+/** Whether a member is not one of our nodes, because it was added by hand. */
 export function isElsewhere(member: NamedMember, nodes: readonly LocalNode[]): boolean {
   return nodes.every((node) => !memberOf(node, [member]));
 }

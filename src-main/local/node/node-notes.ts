@@ -13,7 +13,10 @@ interface Noted {
   readonly recordChanged: () => void;
 }
 
-/** What is known of a node with or without a process: its record, its place among the members, and how its last run ended. */
+/**
+ * The state of a node that does not depend on its process: its record, its place among the members, and how its last
+ * run ended.
+ */
 export class NodeNotes {
   readonly #node: Noted;
   #record: NodeRecord;
@@ -88,7 +91,7 @@ export class NodeNotes {
     return true;
   }
 
-  /** Notes what it is to become among the members; null once it is that. */
+  /** Records the role that the node is joining as; null once it has that role. */
   joinAs(role: NodeRecord['joins'] | null): void {
     this.noteData();
     this.tell({ joins: role ?? undefined });

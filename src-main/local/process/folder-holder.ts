@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { rowsOf } from '../../base/programs/proc';
-import { databaseOf } from '../data/data-says';
+import { databaseOf } from '../data/stored-versions';
 import type { ProcessTable } from './process-table';
 import { hasArgument } from './process-entry';
 

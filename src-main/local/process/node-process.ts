@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
-import { stdioApart } from '../../base/programs/inherited';
+import { isolatedStdio } from '../../base/programs/isolated-stdio';
 import { signalGroup } from '../../base/programs/process-group';
 import { systemErrorCode } from '../../base/failure';
 import type { NodeIdentity, ProcessEntry } from './process-entry';
@@ -66,7 +66,7 @@ export class NodeProcess {
       env: plan.environment,
       detached: true,
       windowsHide: true,
-      stdio: stdioApart('ignore', plan.logDescriptor, plan.logDescriptor),
+      stdio: isolatedStdio('ignore', plan.logDescriptor, plan.logDescriptor),
     });
     const { pid } = child;
     if (pid === undefined) return new Promise((resolve) => child.once('error', resolve));

@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 /** etcd wants the name to look like a host with a port, and makes the socket in the folder where it works. */
 const NAME = 'peer:1';
 /** macOS takes no longer path, Linux four bytes more. */
-const LONGEST_PATH = 103;
+const MAX_PATH_LENGTH = 103;
 
 export const PEER_SOCKET_URL = `unix://${NAME}`;
 
@@ -34,5 +34,5 @@ export function dialPeerSocket(path: string, onread: OnReadOpts): Socket {
 }
 
 function fits(path: string): boolean {
-  return Buffer.byteLength(path) <= LONGEST_PATH;
+  return Buffer.byteLength(path) <= MAX_PATH_LENGTH;
 }

@@ -6,7 +6,7 @@ import type { ClusterRecord, NodeRecord } from './record';
 type Limited = Pick<ClusterRecord, 'etcd' | 'tuning'>;
 
 /** How many learners etcd allows at a time: one, unless a flag says otherwise. The last flag counts. */
-export function mostLearners({ extraFlags }: ClusterTuning): number {
+export function maxLearners({ extraFlags }: ClusterTuning): number {
   const given = extraFlags.flatMap(
     (flag) => /^--?(?:experimental-)?max-learners=(\d+)$/.exec(flag)?.[1] ?? [],
   );
@@ -21,7 +21,7 @@ export function learnersHad(
   const learners = nodes.filter(
     ({ isLearner, isRemoved, joins }) => !isRemoved && (isLearner === true || joins !== undefined),
   );
-  return Math.max(before, Math.min(learners.length, mostLearners(tuning))) || undefined;
+  return Math.max(before, Math.min(learners.length, maxLearners(tuning))) || undefined;
 }
 
 /**
@@ -33,7 +33,7 @@ export function refuseFewerLearners(
   next: Limited,
 ): void {
   const limitOf = ({ etcd, tuning }: Limited) =>
-    compareMinors(etcd.version, '3.6') < 0 ? Infinity : mostLearners(tuning);
+    compareMinors(etcd.version, '3.6') < 0 ? Infinity : maxLearners(tuning);
   const { learnersHad: learners = 0 } = record;
   if (limitOf(next) < Math.min(learners, limitOf(record)))
     throw new Failure('LEARNER_LIMIT_TOO_LOW', { learners });
@@ -41,5 +41,5 @@ export function refuseFewerLearners(
 
 /** Throws LEARNER_LIMIT_TOO_LOW when no node could join, because each one does so as a learner. */
 export function refuseWithoutLearners({ tuning }: Limited): void {
-  if (mostLearners(tuning) === 0) throw new Failure('LEARNER_LIMIT_TOO_LOW', { learners: 1 });
+  if (maxLearners(tuning) === 0) throw new Failure('LEARNER_LIMIT_TOO_LOW', { learners: 1 });
 }

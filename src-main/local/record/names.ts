@@ -1,4 +1,4 @@
-import { MOST_NAME } from '@shared/contract/local';
+import { MAX_NAME_LENGTH } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 
 /** The names that clusters have. People do not tell names apart that differ only in case. */
@@ -22,7 +22,7 @@ export class TakenNames {
   /** The first free name of the form `STEM-NUMBER`. A long stem is cut. */
   numbered(stem: string, first = 1): string {
     for (let number = first; ; number++) {
-      const name = `${stem.slice(0, MOST_NAME - `-${number}`.length).replace(/\p{Cs}$/u, '')}-${number}`;
+      const name = `${stem.slice(0, MAX_NAME_LENGTH - `-${number}`.length).replace(/\p{Cs}$/u, '')}-${number}`;
       if (!this.has(name)) return name;
     }
   }

@@ -4,13 +4,13 @@ import { basename, dirname, join } from 'node:path';
 import type { RecordProblem } from '@shared/contract/local';
 import { errorText, systemErrorCode } from '../../base/failure';
 import { writeAtomically } from '../../base/files/atomic-file';
-import { asideOf } from '../../base/files/kept-file';
-import { refuseForeign } from '../../base/files/own-folder';
+import { asideOf } from '../../base/files/stored-file';
+import { assertFolderIsOurs } from '../../base/files/own-folder';
 import { openRegular, readRegular } from '../../base/files/regular-file';
-import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/private';
+import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/files/modes';
 import { refuseGoneCluster } from '../data/folders';
 import { CLUSTER_ID, type ClusterRecord, recordFormat } from './record';
-import { fileFailure, onDisk } from '../../base/files/file-failure';
+import { fileFailure, withFileFailures } from '../../base/files/file-failure';
 
 const FILE = 'cluster.json';
 /** What is written before it takes the place of the record. */
@@ -66,7 +66,9 @@ export class RecordStore {
   async readAll(): Promise<ReadRecords> {
     const records: ClusterRecord[] = [];
     const unreadable: UnreadableRecord[] = [];
-    const entries = await onDisk(this.folder, 'read', () => readdir(this.folder, { withFileTypes: true }));
+    const entries = await withFileFailures(this.folder, 'read', () =>
+      readdir(this.folder, { withFileTypes: true }),
+    );
     for (const entry of entries) {
       const folder = join(this.folder, entry.name);
       if (entry.name.startsWith(DELETED) && CLUSTER_ID.test(entry.name.slice(DELETED.length)))
@@ -93,7 +95,7 @@ export class RecordStore {
     const file = join(folder, FILE);
     const temporary = join(folder, UNFINISHED);
     try {
-      refuseForeign(file);
+      assertFolderIsOurs(file);
       if (this.#known.has(record.id)) refuseGoneCluster(folder);
       else await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
       const known = this.#known.get(record.id) ?? null;
@@ -123,7 +125,7 @@ export class RecordStore {
     const folder = this.folderOf(id);
     const doomed = join(dirname(folder), `${DELETED}${basename(folder)}`);
     try {
-      refuseForeign(folder);
+      assertFolderIsOurs(folder);
       await rename(folder, doomed);
     } catch (error) {
       if (systemErrorCode(error) === 'ENOENT') return;

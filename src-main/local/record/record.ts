@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { clusterTuning, extraFlag, MOST_FLAGS, MOST_NAME, MOST_NODES } from '@shared/contract/local';
+import { clusterTuning, extraFlag, MAX_FLAGS, MAX_NAME_LENGTH, MAX_NODES } from '@shared/contract/local';
 import { exit, trouble } from '@shared/contract/nodes';
 import { isVersion, isVersionOrMinor } from '@shared/etcd/versions';
 import { FileFormat } from '../../base/files/file-format';
@@ -95,7 +95,7 @@ export type ListensAt = NonNullable<NodeRecord['listensAt']>;
 const nodeRecords = v.pipe(
   v.array(nodeRecord),
   v.minLength(1),
-  v.maxLength(MOST_NODES),
+  v.maxLength(MAX_NODES),
   v.rawCheck(({ dataset, addIssue }) => {
     if (!dataset.typed) return;
     const { value: nodes } = dataset;
@@ -127,7 +127,7 @@ const extraFlags = v.pipe(
       v.check((flag) => flagRefusal(flag) === null),
     ),
   ),
-  v.maxLength(MOST_FLAGS),
+  v.maxLength(MAX_FLAGS),
 );
 /** What would be taken on create. */
 const tuning = v.pipe(
@@ -155,7 +155,7 @@ export const CLUSTER_ID = /^[0-9a-f]+$/;
 
 const clusterRecord = v.object({
   id: v.pipe(v.string(), v.regex(CLUSTER_ID)),
-  name: v.pipe(v.string(), v.minLength(1), v.maxLength(MOST_NAME)),
+  name: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_NAME_LENGTH)),
   createdAt: at,
   etcd: selectedEtcd,
   /** The version of the last etcd that served with the data, or the minor version to which etcd took the data back. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, rmdir } from 'node:fs/promises';
-import { onDisk } from '../../base/files/file-failure';
-import { PRIVATE_FOLDER } from '../../base/private';
+import { withFileFailures } from '../../base/files/file-failure';
+import { PRIVATE_FOLDER } from '../../base/files/modes';
 import { erase, move } from '../data/folders';
 import type { LocalNode } from '../node/node';
 
@@ -13,7 +13,7 @@ export function unusedStamp(nodes: readonly LocalNode[]): string {
   }
 }
 
-/** Where the data of a node lies aside since that moment. */
+/** The folder that holds a node's data that was set aside at `since`. */
 export function asideOf({ dataFolder }: LocalNode, since: string): string {
   return `${dataFolder}-${since}`;
 }
@@ -26,7 +26,9 @@ export function isAside(name: string): boolean {
 /** Moves the data of a node aside. For a node without data that is an empty folder, so that `takeBack` knows of it. */
 export async function putAside(node: LocalNode, since: string): Promise<void> {
   const { dataFolder } = node;
-  await onDisk(dataFolder, 'create', () => mkdir(dataFolder, { recursive: true, mode: PRIVATE_FOLDER }));
+  await withFileFailures(dataFolder, 'create', () =>
+    mkdir(dataFolder, { recursive: true, mode: PRIVATE_FOLDER }),
+  );
   await move(dataFolder, asideOf(node, since));
 }
 
@@ -36,7 +38,7 @@ export async function keepUndone(node: LocalNode, since: string): Promise<void> 
   if (existsSync(aside) && existsSync(node.dataFolder)) await move(node.dataFolder, `${aside}-undone`);
 }
 
-/** Puts the data back in the place of what is there now. Does nothing for a node whose data does not lie aside. */
+/** Replaces a node's data with the data that was set aside. Does nothing when there is none. */
 export async function takeBack(node: LocalNode, since: string): Promise<void> {
   const aside = asideOf(node, since);
   if (!existsSync(aside)) return;
@@ -45,7 +47,7 @@ export async function takeBack(node: LocalNode, since: string): Promise<void> {
   if (existsSync(aside)) await move(aside, node.dataFolder);
 }
 
-/** Removes what lies aside where that is nothing. */
+/** Removes the set-aside folder when it is empty. */
 export async function forgetEmpty(node: LocalNode, since: string): Promise<void> {
   // The system refuses to remove a folder with something in it.
   await rmdir(asideOf(node, since)).catch(() => undefined);

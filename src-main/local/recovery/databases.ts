@@ -1,16 +1,16 @@
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { NodeDatabase, SavedEntry } from '@shared/contract/local';
-import { appliedIndexIn, databaseOf, revisionIn, sizeOf } from '../data/data-says';
+import { appliedIndexIn, databaseOf, revisionIn, sizeOf } from '../data/stored-versions';
 import { copyOf } from '../data/folders';
 import { commitIn } from '../data/wal';
-import { clusterIdIn, logOf } from '../data/whose-data';
+import { clusterIdIn, logOf } from '../data/identity';
 import { hasVote } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { isAside } from './aside';
 
 /** How many kept folders of each node are listed. */
-const MOST_KEPT = 10;
+const MAX_KEPT = 10;
 
 /**
  * The databases that no node has open: those of stopped nodes, then the user's copies, then the kept ones, newest first. Among folders of one name, the one
@@ -55,7 +55,7 @@ async function savedBy(node: LocalNode): Promise<SavedEntry[]> {
 
 async function ofNode(node: LocalNode): Promise<NodeDatabase[]> {
   const names = await readdir(node.folder).catch(() => []);
-  const kept = [basename(copyOf(node.dataFolder)), ...names.filter(isAside).sort().slice(-MOST_KEPT)];
+  const kept = [basename(copyOf(node.dataFolder)), ...names.filter(isAside).sort().slice(-MAX_KEPT)];
   const found: NodeDatabase[] = [];
   for (const folder of node.lives ? kept : [basename(node.dataFolder), ...kept]) {
     const file = databaseOf(join(node.folder, folder));

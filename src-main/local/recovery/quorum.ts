@@ -2,7 +2,7 @@ import { quorumOf } from '@shared/etcd/quorum';
 import { alarms } from '../../etcd/calls/maintenance';
 import { asFailure } from '../../etcd/failures';
 import { KV } from '../../etcd/gen/kv_pb';
-import { EtcdChannel } from '../../etcd/links/channel';
+import { EtcdChannel } from '../../etcd/client/channel';
 import { votingNodes } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { clientUrl } from '../process/plan';

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import type { SnapshotFile } from '@shared/contract/local';
 import { compareMinors, updateOf } from '@shared/etcd/versions';
 import { Failure, isFailure } from '../../base/failure';
-import { databaseOf, goesDownTo, minorIn } from '../data/data-says';
+import { databaseOf, goesDownTo, minorIn } from '../data/stored-versions';
 import { copy, erase, move, refuseGoneCluster, unfinishedOf } from '../data/folders';
 import { snapshotCopyIn } from '../data/leftovers';
 import { joinInTurn } from '../membership/join-in-turn';
@@ -23,12 +23,12 @@ import { SnapshotTool } from './snapshot-tool';
 const SERVES_WITHIN_MS = 180_000;
 
 /** Later restores are not raised above a higher revision than this, so one odd file cannot use up the revisions for good. */
-const MOST_RAISED = 2n ** 53n;
+const MAX_RAISED = 2n ** 53n;
 /** A file with a higher revision is refused, because a restore could raise it beyond what Quorate accepts. */
-const MOST_RESTORED = 2n ** 61n;
+const MAX_RESTORED = 2n ** 61n;
 
-/** What it needs of its cluster. */
-export interface Recovered {
+/** What a recovery needs from its cluster. */
+export interface RecoveryContext {
   readonly nodes: () => readonly LocalNode[];
   readonly record: () => ClusterRecord;
   /** Saves these fields of the record. */
@@ -64,9 +64,9 @@ export interface Recovered {
  * new one.
  */
 export class Recovery {
-  readonly #cluster: Recovered;
+  readonly #cluster: RecoveryContext;
 
-  constructor(cluster: Recovered) {
+  constructor(cluster: RecoveryContext) {
     this.#cluster = cluster;
   }
 
@@ -198,7 +198,7 @@ export class Recovery {
       throw new Failure('SNAPSHOT_OF_OTHER_VERSION', { path: file, written, version });
     await refuseDamaged(file, signal);
     const contents = await contentsOf(file, signal);
-    if (contents.revision < 0n || contents.revision > MOST_RESTORED)
+    if (contents.revision < 0n || contents.revision > MAX_RESTORED)
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     return contents;
   }
@@ -222,7 +222,7 @@ export class Recovery {
     try {
       const token = `quorate-${this.#cluster.record().id}-${randomUUID()}`;
       const begins = await tool.restore(file, { node: record, token, dataFolder: made, behind });
-      if (begins > this.#raisedTo && begins < MOST_RAISED)
+      if (begins > this.#raisedTo && begins < MAX_RAISED)
         await this.#cluster.note({ raisedTo: String(begins) });
     } catch (error) {
       await erase(made);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { freeBytes } from '../../base/files/free-space';
-import { Breather } from '../../base/pace/slices';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import { boltEntries, checksumOf } from '../data/bolt';
 import { leaf as leafOf, meta, PAGE, withBucket, withLarge } from '../data/bolt-pages.fixture';
 import { contentsOf, refuseDamaged, refuseWithoutRoom } from './snapshot-contents';
@@ -18,7 +18,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 /** Writes a snapshot of 50 revisions without a key, and makes each slice of work end at once. */
 function snapshotInSlices(): string {
-  const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+  const isDue = vi.spyOn(EventLoopYielder.prototype, 'isDue', 'get').mockReturnValue(true);
   onTestFinished(() => isDue.mockRestore());
   const revisions = Array.from({ length: 50 }, (_, at) => String.fromCharCode(at + 1).padStart(8, '\0'));
   const file = join(folder, 'snapshot.db');
@@ -33,10 +33,10 @@ function snapshotInSlices(): string {
 }
 
 it('reading lets the event loop turn, even between revisions without a key', async () => {
-  const breathe = vi.spyOn(Breather.prototype, 'breathe');
-  onTestFinished(() => breathe.mockRestore());
+  const yieldNow = vi.spyOn(EventLoopYielder.prototype, 'yieldNow');
+  onTestFinished(() => yieldNow.mockRestore());
   expect(await contentsOf(snapshotInSlices())).toMatchObject({ revision: 50n, keys: 0 });
-  expect(breathe).toHaveBeenCalledTimes(50);
+  expect(yieldNow).toHaveBeenCalledTimes(50);
 });
 
 it('reading ends when nobody waits for it any more', async () => {
@@ -113,13 +113,14 @@ it('an entry with two keys counts as the last one, as in etcd', async () => {
   expect(await contentsOf(file)).toMatchObject({ keys: 2 });
 });
 
-it.each([
-  ['a false deletion', contentsOf, 'key', 'x'.padStart(18, '\0'), '\n\x01a'],
-])('%s is damage', async (_, read, bucket, key, value) => {
-  const file = join(folder, 'snapshot.db');
-  writeFileSync(file, withBucket(bucket, [[key, Buffer.from(value)]]));
-  await expect(read(file)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
-});
+it.each([['a false deletion', contentsOf, 'key', 'x'.padStart(18, '\0'), '\n\x01a']])(
+  '%s is damage',
+  async (_, read, bucket, key, value) => {
+    const file = join(folder, 'snapshot.db');
+    writeFileSync(file, withBucket(bucket, [[key, Buffer.from(value)]]));
+    await expect(read(file)).rejects.toMatchObject({ code: 'SNAPSHOT_UNUSABLE' });
+  },
+);
 
 it.each([
   ['01', true],

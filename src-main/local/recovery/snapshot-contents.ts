@@ -4,10 +4,10 @@ import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { freeBytes } from '../../base/files/free-space';
 import { openRegular } from '../../base/files/regular-file';
-import { Breather } from '../../base/pace/slices';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import { Fields } from '../../etcd/fields';
 import { allBoltEntries, BoltDamaged, boltEntries, boltSize, hasMoreEntries, readBolt } from '../data/bolt';
-import { hasAuthIn, minorIn } from '../data/data-says';
+import { hasAuthIn, minorIn } from '../data/stored-versions';
 
 export interface SnapshotContents {
   /** The last one that it knows. */
@@ -31,11 +31,11 @@ const REVISION_BYTES = 17;
 /** A longer key is remembered by its hash. Bytes. */
 const KEPT_WHOLE = 128;
 /** Counting takes up to 200 bytes of memory a key, and a Set cannot hold more than 2^24. */
-const MOST_COUNTED = 1_000_000;
+const MAX_COUNTED = 1_000_000;
 /** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
 const [SECTOR, CHECKSUM] = [512, 32];
 
-/** Whether a file of so many bytes ends with a checksum. A copy of a member's database does not. */
+/** Whether a file of this many bytes ends with a checksum. A copy of a member's database does not. */
 export function hasChecksum(size: number): boolean {
   return size % SECTOR === CHECKSUM;
 }
@@ -47,9 +47,9 @@ export function hasChecksum(size: number): boolean {
 export function contentsOf(
   file: string,
   signal?: AbortSignal,
-  mostCounted = MOST_COUNTED,
+  maxCounted = MAX_COUNTED,
 ): Promise<SnapshotContents> {
-  return orUnusable(file, () => read(file, mostCounted, signal), signal);
+  return orUnusable(file, () => read(file, maxCounted, signal), signal);
 }
 
 /**
@@ -97,15 +97,15 @@ async function matchesChecksum(file: string, signal?: AbortSignal): Promise<bool
 }
 
 async function walk(file: string, signal?: AbortSignal): Promise<void> {
-  const breather = new Breather();
+  const yielder = new EventLoopYielder();
   const entries = allBoltEntries(file);
   try {
-    while (!entries.next().done) if (breather.isDue) await breather.breathe(signal);
+    while (!entries.next().done) if (yielder.isDue) await yielder.yieldNow(signal);
   } finally {
     entries.return(undefined);
   }
   for (const [key, member] of boltEntries(file, 'members')) {
-    if (breather.isDue) await breather.breathe(signal);
+    if (yielder.isDue) await yielder.yieldNow(signal);
     if (idOf(member) !== key.toString('latin1')) throw new BoltDamaged();
   }
 }
@@ -127,13 +127,13 @@ async function orUnusable<T>(file: string, read: () => Promise<T>, signal?: Abor
   }
 }
 
-async function read(file: string, mostCounted: number, signal?: AbortSignal): Promise<SnapshotContents> {
-  const breather = new Breather();
+async function read(file: string, maxCounted: number, signal?: AbortSignal): Promise<SnapshotContents> {
+  const yielder = new EventLoopYielder();
   let keys: Set<string> | null = new Set();
   // A compaction may have removed the last entries.
   let revision = readBolt(file, 'meta', 'finishedCompactRev')?.readBigUInt64BE(0) ?? 1n;
   for (const [at, entry] of boltEntries(file, 'key')) {
-    if (breather.isDue) await breather.breathe(signal);
+    if (yielder.isDue) await yielder.yieldNow(signal);
     const own = at.readBigUInt64BE(0);
     if (own > revision) revision = own;
     const key = keyIn(entry);
@@ -142,7 +142,7 @@ async function read(file: string, mostCounted: number, signal?: AbortSignal): Pr
     if (at.length === REVISION_BYTES) keys?.add(key);
     else if (at.toString('latin1', REVISION_BYTES) === 't') keys?.delete(key);
     else throw new BoltDamaged();
-    if (keys && keys.size > mostCounted) keys = null;
+    if (keys && keys.size > maxCounted) keys = null;
   }
   const hasAlarm = hasMoreEntries(file, 'alarm', 0);
   return {
@@ -156,7 +156,7 @@ async function read(file: string, mostCounted: number, signal?: AbortSignal): Pr
   };
 }
 
-/** Of a field that is repeated, etcd takes the last. */
+/** When a field is repeated, etcd uses the last one. */
 function keyIn(entry: Buffer): string | null {
   const fields = new Fields(entry, 0, entry.length);
   let key: Buffer | null = null;

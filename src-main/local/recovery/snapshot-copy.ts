@@ -2,10 +2,10 @@ import type { Stats } from 'node:fs';
 import { stat, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Failure, isFailure } from '../../base/failure';
-import { onDisk } from '../../base/files/file-failure';
+import { withFileFailures } from '../../base/files/file-failure';
 import { freeBytes } from '../../base/files/free-space';
 import { openRegular } from '../../base/files/regular-file';
-import { PRIVATE_FILE } from '../../base/private';
+import { PRIVATE_FILE } from '../../base/files/modes';
 import { erase } from '../data/folders';
 
 /** A file, and its fingerprint at the time it was checked. */
@@ -44,7 +44,7 @@ export async function withCopy<T>(
 
 /** Stops at the file's original size, even if it keeps growing. */
 async function copyTo(copy: string, { file, fingerprint }: SeenFile, signal: AbortSignal): Promise<void> {
-  const source = await onDisk(file, 'read', () => openRegular(file, 'read'));
+  const source = await withFileFailures(file, 'read', () => openRegular(file, 'read'));
   const unchanged = async () => {
     const stats = await source.stat();
     if (fingerprintIn(stats) !== fingerprint) throw new Failure('SNAPSHOT_CHANGED', { path: file });
@@ -54,7 +54,9 @@ async function copyTo(copy: string, { file, fingerprint }: SeenFile, signal: Abo
     const { size } = await unchanged();
     if ((await freeBytes(dirname(copy))) < 2 * size) throw new Failure('DISK_FULL', { path: dirname(copy) });
     const parts = source.createReadStream({ end: size, autoClose: false, highWaterMark: 2 ** 20 });
-    await onDisk(copy, 'write', () => writeFile(copy, parts, { flag: 'wx', mode: PRIVATE_FILE, signal }));
+    await withFileFailures(copy, 'write', () =>
+      writeFile(copy, parts, { flag: 'wx', mode: PRIVATE_FILE, signal }),
+    );
     await unchanged();
   } finally {
     await source.close();

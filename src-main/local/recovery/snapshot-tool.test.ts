@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { withBucket } from '../data/bolt-pages.fixture';
-import { databaseOf } from '../data/data-says';
+import { databaseOf } from '../data/stored-versions';
 import type { NodeRecord } from '../record/record';
 import { SnapshotTool } from './snapshot-tool';
 

@@ -4,11 +4,11 @@ import { dirname, extname, join } from 'node:path';
 import type { BinaryReason } from '@shared/contract/base/reasons';
 import { compareMinors } from '@shared/etcd/versions';
 import { Failure } from '../../base/failure';
-import { onDisk } from '../../base/files/file-failure';
-import { mayBePlanted } from '../../base/files/owner';
+import { withFileFailures } from '../../base/files/file-failure';
+import { isUntrustedPath } from '../../base/files/owner';
 import { RunError, runProgram } from '../../base/programs/run';
 import { hasMoreEntries, readBolt } from '../data/bolt';
-import { databaseOf } from '../data/data-says';
+import { databaseOf } from '../data/stored-versions';
 import { SAYS_DISK_FULL } from '../node/trouble';
 import { nodeEnvironment, peerUrl } from '../process/plan';
 import type { ClusterRecord, NodeRecord } from '../record/record';
@@ -22,7 +22,7 @@ const LIMIT_MS = 10 * 60_000;
  */
 const BUMP = 1_000_000_000n;
 
-/** What a restored member is to be. */
+/** The identity of a restored member. */
 interface Restored {
   readonly node: NodeRecord;
   /** A cluster with another token has another ID, so that members of before can never take part in it. */
@@ -69,11 +69,12 @@ export class SnapshotTool {
   }
 
   /**
-   * Makes the data of a member that is alone in a new cluster, and returns the revision at which its history begins. `dataFolder` must
-   * not exist. Throws SNAPSHOT_UNUSABLE, DISK_FULL, and RESTORE_TOOL_UNUSABLE for a tool that another user has planted.
+   * Makes the data of a member that is alone in a new cluster, and returns the revision at which its history begins.
+   * `dataFolder` must not exist. Throws SNAPSHOT_UNUSABLE, DISK_FULL, and RESTORE_TOOL_UNUSABLE for a tool that another
+   * user could replace.
    */
   async restore(file: string, { node, token, dataFolder, behind }: Restored): Promise<bigint> {
-    const { size } = await onDisk(file, 'read', () => stat(file));
+    const { size } = await withFileFailures(file, 'read', () => stat(file));
     await run(
       this.program,
       file,
@@ -97,10 +98,10 @@ export class SnapshotTool {
   }
 }
 
-/** Runs `snapshot restore`. Throws as `runProgram`, and RESTORE_TOOL_UNUSABLE for a planted tool. */
+/** Runs `snapshot restore`. Throws as `runProgram`, and RESTORE_TOOL_UNUSABLE for a tool at an untrusted path. */
 async function run(program: Program, file: string, ...flags: readonly string[]): Promise<string> {
   const { path, version, signal } = program;
-  if (await mayBePlanted(path)) throw unusable(program, { kind: 'planted' });
+  if (await isUntrustedPath(path)) throw unusable(program, { kind: 'planted' });
   return runProgram(path, ['snapshot', 'restore', ...flags, '--', file], {
     environment: { ...nodeEnvironment(process.env, version), ETCDCTL_API: '3' },
     timeoutMs: LIMIT_MS,

@@ -1,48 +1,48 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import type { Self } from './self';
+import type { ClientContext } from './context';
 import { createKey, inSessions } from './session';
 
 const HOST = '127.0.0.1';
-/** A consumer sends a request so often, and waits so long for the answer. Milliseconds. */
-const [EVERY_MS, PATIENCE_MS] = [250, 1000];
+/** A consumer sends a request so often, and waits this long for the answer. Milliseconds. */
+const [EVERY_MS, MAX_WAIT_MS] = [250, 1000];
 
 /** Serves at a port of its own, and registers its address as etcd's gRPC naming does. */
-export async function instance(self: Self): Promise<never> {
-  const { name, formerKey } = self.order;
+export async function instance(context: ClientContext): Promise<never> {
+  const { name, formerKey } = context.order;
   let answered = 0;
   const server = createServer((socket) => {
     socket.on('error', () => undefined).end(name, () => socket.destroy());
-    self.believe({ answered: ++answered });
+    context.believe({ answered: ++answered });
   });
   const listen = (port: number) => once(server.listen(port, HOST), 'listening');
   await listen(portOf(formerKey ?? '') ?? 0).catch(() => listen(0));
   const address = `${HOST}:${(server.address() as AddressInfo).port}`;
-  return inSessions(self, async (session) => {
+  return inSessions(context, async (session) => {
     const key = await createKey(
-      self,
+      context,
       session,
       address,
       JSON.stringify({ Op: 0, Addr: address, Metadata: { name } }),
     );
     if (!key) return;
-    self.believe({ phase: 'registered' });
-    self.report({ kind: 'registers', client: name });
-    await self.until(key.isLost, session.lost);
-    self.believe({ phase: 'connecting', key: null });
+    context.believe({ phase: 'registered' });
+    context.report({ kind: 'registers', client: name });
+    await context.until(key.isLost, session.lost);
+    context.believe({ phase: 'connecting', key: null });
   });
 }
 
 /** Sends requests to the instances that it knows, in turn, and repeats none that fails. */
-export function consumer(self: Self): void {
-  const { mirror, order } = self;
+export function consumer(context: ClientContext): void {
+  const { mirror, order } = context;
   const counts = { answered: 0, failed: 0 };
   let ports: readonly number[] = [];
   let turn = 0;
   mirror.onChange(() => {
     ports = [...mirror.keys.keys()].flatMap((key) => portOf(key.slice(order.prefix.length)) ?? []);
     if (mirror.revision !== null)
-      self.believe({ phase: 'watching', isInTouch: mirror.isLive, known: ports.length });
+      context.believe({ phase: 'watching', isInTouch: mirror.isLive, known: ports.length });
   });
   const request = async () => {
     // It begins once it has found the service.
@@ -50,7 +50,7 @@ export function consumer(self: Self): void {
     const port = ports[turn++ % ports.length];
     const isAnswered = port !== undefined && (await answers(port));
     counts[isAnswered ? 'answered' : 'failed']++;
-    self.believe(counts);
+    context.believe(counts);
   };
   setInterval(() => void request(), EVERY_MS);
 }
@@ -63,7 +63,7 @@ function portOf(address: string): number | null {
 
 function answers(port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    const socket = connect({ host: HOST, port, timeout: PATIENCE_MS });
+    const socket = connect({ host: HOST, port, timeout: MAX_WAIT_MS });
     for (const event of ['data', 'timeout', 'error']) socket.on(event, () => socket.destroy());
     socket.on('close', () => resolve(socket.bytesRead > 0));
   });

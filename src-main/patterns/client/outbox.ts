@@ -1,15 +1,15 @@
-import { Allowance } from '../../base/allowance';
+import { RateLimiter } from '../../base/rate-limiter';
 import type { FromClient } from './protocol';
 
 /** Far more than a playground does by itself. */
 const PACE = { burst: 100, everyMs: 20 };
 
 /**
- * Limits how often a client writes to the engine, because anybody can flood its keys or its port. Above the limit, it merges
- * beliefs and keeps only the latest event of each kind. A call to the resource never waits.
+ * Limits how often a client writes to the engine, because its keys and its port can get any amount of traffic. Above
+ * the limit, it merges beliefs and keeps only the latest event of each kind. A call to the resource never waits.
  */
 export class Outbox {
-  readonly #allowance = new Allowance(PACE.burst, PACE.everyMs);
+  readonly #limiter = new RateLimiter(PACE.burst, PACE.everyMs);
   readonly #waiting = new Map<string, FromClient>();
   #isResting = false;
 
@@ -29,7 +29,7 @@ export class Outbox {
 
   #sendAndRest(): void {
     this.#sendAll();
-    const restMs = this.#allowance.spend();
+    const restMs = this.#limiter.spend();
     if (restMs === 0) return;
     this.#isResting = true;
     setTimeout(() => {

@@ -1,5 +1,5 @@
 import type { Belief, ClientAction, ClientEvent, ClientRole } from '@shared/contract/playground';
-import type { Access } from '../../etcd/links/credentials';
+import type { Access } from '../../etcd/client/credentials';
 
 /* What passes between the engine and the process of a client. A password is in no argument and no variable. */
 

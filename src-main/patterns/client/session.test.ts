@@ -4,11 +4,11 @@ import { pause } from '../../base/live';
 import { grantLease, keepAliveOnce } from '../../etcd/calls/lease';
 import { systemTls } from '../../etcd/tls/security';
 import type { ClientOrder } from './protocol';
-import { Self } from './self';
+import { ClientContext } from './context';
 import { inSessions } from './session';
 
 vi.mock('../../etcd/calls/lease', { spy: true });
-vi.mock('../../etcd/links/client');
+vi.mock('../../etcd/client/client');
 vi.mock('../../etcd/watch/mirror');
 afterEach(() => void vi.useRealTimers());
 
@@ -27,10 +27,10 @@ it('a renewal stalls only when it takes longer than usual on that link', async (
   vi.mocked(grantLease).mockImplementation(() => pause(roundTripMs).then(() => ({ id: 1n, ttl: 5 })));
   vi.mocked(keepAliveOnce).mockImplementation(() => pause(roundTripMs).then(() => 5));
   const beliefs: Partial<Belief>[] = [];
-  const self = new Self(order, (message) => {
+  const context = new ClientContext(order, (message) => {
     if (message.kind === 'belief') beliefs.push(message.belief);
   });
-  void inSessions(self, () => new Promise(() => undefined));
+  void inSessions(context, () => new Promise(() => undefined));
   await vi.advanceTimersByTimeAsync(5200);
   expect(beliefs).not.toContainEqual({ isInTouch: false });
   roundTripMs = 900;

@@ -1,6 +1,6 @@
 import { CLIENT_TTL } from '@shared/contract/playground';
 import { pause } from '../../base/live';
-import { Backoff } from '../../base/pace/backoff';
+import { Backoff } from '../../base/scheduling/backoff';
 import {
   createdAt,
   deleteOperation,
@@ -11,8 +11,8 @@ import {
 } from '../../etcd/calls/kv';
 import { grantLease, keepAliveOnce, renewUntilAnswered } from '../../etcd/calls/lease';
 import { hexId } from '../../etcd/ids';
-import { Patience } from '../../etcd/patience';
-import type { Self } from './self';
+import { AdaptiveTimeouts } from '../../etcd/adaptive-timeouts';
+import type { ClientContext } from './context';
 
 const RENEW_MS = 1000;
 /** A renewal that takes this much longer than a round trip has stalled. Milliseconds. */
@@ -26,39 +26,42 @@ export interface Session {
 }
 
 /** Runs `round` again and again, with a new lease whenever the last one has ended. */
-export async function inSessions(self: Self, round: (session: Session) => Promise<void>): Promise<never> {
+export async function inSessions(
+  context: ClientContext,
+  round: (session: Session) => Promise<void>,
+): Promise<never> {
   let stalledMs = 0;
-  const patience = new Patience();
+  const timeouts = new AdaptiveTimeouts();
   const backoff = new Backoff();
   const keepAlive = async (lease: bigint) => {
-    const renew = (signal: AbortSignal) => keepAliveOnce(self.etcd, lease, { signal });
+    const renew = (signal: AbortSignal) => keepAliveOnce(context.etcd, lease, { signal });
     for (let isAlive = true; isAlive;) {
       await pause(RENEW_MS);
       const due = performance.now();
-      const { roundTripMs } = patience;
-      const stalling = setTimeout(() => self.believe({ isInTouch: false }), roundTripMs + STALL_MS);
-      isAlive = (await self.insist(() => renewUntilAnswered(renew, RENEW_MS))) !== null;
+      const { roundTripMs } = timeouts;
+      const stalling = setTimeout(() => context.believe({ isInTouch: false }), roundTripMs + STALL_MS);
+      isAlive = (await context.retry(() => renewUntilAnswered(renew, RENEW_MS))) !== null;
       clearTimeout(stalling);
       const tookMs = Math.round(performance.now() - due);
-      patience.heard(tookMs);
+      timeouts.heard(tookMs);
       if (tookMs > roundTripMs + STALL_MS) stalledMs += tookMs - roundTripMs;
-      self.believe({ isInTouch: true, stalledMs, ...(!isAlive && { lease: null }) });
+      context.believe({ isInTouch: true, stalledMs, ...(!isAlive && { lease: null }) });
     }
-    self.report({ kind: 'learns', client: self.order.name });
+    context.report({ kind: 'learns', client: context.order.name });
   };
   for (;;) {
     // Each key needs a lease, so this keeps all writes out of another cluster.
-    const { clusterId } = self.order;
+    const { clusterId } = context.order;
     const askedAt = performance.now();
-    const granted = await self.insist(() => grantLease(self.etcd, { ttl: CLIENT_TTL }, { clusterId }));
+    const granted = await context.retry(() => grantLease(context.etcd, { ttl: CLIENT_TTL }, { clusterId }));
     if (!granted) {
       await pause(backoff.next());
       continue;
     }
-    patience.heard(Math.round(performance.now() - askedAt));
+    timeouts.heard(Math.round(performance.now() - askedAt));
     const ending = new AbortController();
-    self.lease = granted.id;
-    self.believe({ lease: hexId(granted.id), isInTouch: true });
+    context.lease = granted.id;
+    context.believe({ lease: hexId(granted.id), isInTouch: true });
     void keepAlive(granted.id).then(() => ending.abort());
     while (!ending.signal.aborted) {
       await round({ lease: granted.id, lost: ending.signal });
@@ -80,30 +83,30 @@ export interface OwnKey {
 
 /** Creates the client's key. null, after a short wait, when the lease has ended. */
 export async function createKey(
-  self: Self,
+  context: ClientContext,
   { lease, lost }: Session,
   name: string,
   value: string,
 ): Promise<OwnKey | null> {
-  const path = self.order.prefix + name;
+  const path = context.order.prefix + name;
   const key = Buffer.from(path);
   const putting = (text: string) => putOperation({ key, value: Buffer.from(text), lease });
   // A key that is there already, from a try whose answer was lost or from before a restart, keeps its create revision.
   const putAndRead = [putting(value), rangeOperation({ key })];
   // The compare is there only for `mayDiverge`.
-  const answer = await self.insist(() =>
-    txn(self.etcd, { compare: [createdAt(key, 0n)], success: putAndRead, failure: putAndRead }),
+  const answer = await context.retry(() =>
+    txn(context.etcd, { compare: [createdAt(key, 0n)], success: putAndRead, failure: putAndRead }),
   );
   const read = answer?.responses[1]?.response;
   const token = read?.case === 'responseRange' ? read.value.kvs[0]?.createRevision : undefined;
   if (token === undefined) return pause(RENEW_MS, lost).then(() => null);
-  self.believe({ key: { name, token: String(token) } });
+  context.believe({ key: { name, token: String(token) } });
   const guarded = async (operation: Operation) =>
-    (await self.insist(() => txn(self.etcd, { compare: [createdAt(key, token)], success: [operation] })))
+    (await context.retry(() => txn(context.etcd, { compare: [createdAt(key, token)], success: [operation] })))
       ?.succeeded ?? false;
   return {
     token,
-    isLost: () => lost.aborted || self.mirror.hasLost(path, token),
+    isLost: () => lost.aborted || context.mirror.hasLost(path, token),
     exists: () => guarded(rangeOperation({ key })),
     put: (text) => guarded(putting(text)),
     remove: () => guarded(deleteOperation({ key })),

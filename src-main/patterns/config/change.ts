@@ -3,15 +3,15 @@ import type { ChangeResult, ConfigChange, Edit } from '@shared/contract/patterns
 import { signedLeaseId } from '@shared/lease-id';
 import { CANARY, type Canary } from '@shared/patterns/config';
 import { bytesOf, escapedOf } from '@shared/patterns/text';
-import { type EtcdctlCommand, recorded, type Recorder } from '../../base/recorder';
-import { operation, quoted } from '../../base/txn-text';
+import { type EtcdctlCommand, recorded, type Recorder } from '../../base/etcdctl/recorder';
+import { operation, quoted } from '../../base/etcdctl/txn-text';
 import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/calls/kv';
-import type { EtcdClient } from '../../etcd/links/client';
-import { meantFor } from '../../etcd/meant';
+import type { EtcdClient } from '../../etcd/client/client';
+import { expectedClusterOf } from '../../etcd/expected-cluster';
 import { readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
 import { rangeOf } from '../sites/range';
 import { timeLeft } from '../sites/time-left';
-import { problemsApart } from './validate-apart';
+import { problemsInOwnProcess } from './validate-in-own-process';
 
 interface Needs {
   readonly client: EtcdClient;
@@ -37,17 +37,17 @@ export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
   { client, commands, lease: usualLease, threads, unsent }: Needs,
 ): Promise<ChangeResult> {
-  const meant = { ...meantFor({ clusterId }), unsent };
+  const expected = { ...expectedClusterOf({ clusterId }), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
-  const { keys } = await readKeys(client, range, { ...meant, heldAs: 'Txn' });
-  const options = { ...meant, epoch: client.lineage.epoch };
+  const { keys } = await readKeys(client, range, { ...expected, heldAs: 'Txn' });
+  const options = { ...expected, epoch: client.lineage.epoch };
   const config = new Map(
     [...keys.values()].map(({ key, value }) => [toText(key.subarray(range.key.length)), toText(value)]),
   );
   // The transaction does not compare values, because that could double its size.
   if (edits.some(({ name, read }) => typeof read === 'string' && read !== config.get(name)))
     return { kind: 'conflict' };
-  const problems = await problemsApart(config, edits, threads);
+  const problems = await problemsInOwnProcess(config, edits, threads);
   if (problems.length > 0) return { kind: 'invalid', problems };
 
   const ended = await endedLeases(client, edits);

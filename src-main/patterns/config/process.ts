@@ -1,6 +1,6 @@
 import { json } from 'node:stream/consumers';
 import { isFailure } from '../../base/failure';
-import type { Answer, Question } from './validate-apart';
+import type { Answer, Question } from './validate-in-own-process';
 import { problemsOf } from './validate';
 
 function answerTo({ config, edits }: Question): Answer {

@@ -8,14 +8,15 @@ import { errorText, Failure } from '../../base/failure';
 
 /** Anybody may have written the schema, and one `pattern` in it can take for ever. Milliseconds. */
 const LIMIT_MS = 500;
-const MOST_PROBLEMS = 20;
+const MAX_PROBLEMS = 20;
 
 /** Escaped values by the names of their keys. */
 type Config = ReadonlyMap<string, string>;
 
 /**
  * Checks edits against the configuration's schema. Ignores existing errors in other settings, so that one bad value
- * cannot block all changes. A hostile schema can end the process, so the engine calls `problemsApart`. SCHEMA_UNUSABLE.
+ * cannot block all changes. A very complex schema can crash the process, so the engine calls `problemsInOwnProcess`.
+ * SCHEMA_UNUSABLE.
  */
 export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {
   const after = new Map(before);
@@ -31,7 +32,7 @@ export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {
   );
   return check(after, schema)
     .filter((problem) => edited.has(problem.name) || !known.has(JSON.stringify(problem)))
-    .slice(0, MOST_PROBLEMS);
+    .slice(0, MAX_PROBLEMS);
 }
 
 /** etcd has only text. `8080` is tried as a number, and then as a string, which the schema may ask for in a way that a form cannot see. */

@@ -2,9 +2,9 @@ import { type ChildProcess, fork } from 'node:child_process';
 import type { Belief, ClientAction, PlayClient } from '@shared/contract/playground';
 import { errorText } from '../../base/failure';
 import type { Log } from '../../base/log';
-import { stdioApart } from '../../base/programs/inherited';
+import { isolatedStdio } from '../../base/programs/isolated-stdio';
 import type { ClientOrder, FromClient, ToClient } from '../client/protocol';
-import { asNode } from '../../base/programs/as-node';
+import { runAsNodeEnvironment } from '../../base/programs/as-node';
 
 const AT_FIRST: Belief = {
   phase: 'connecting',
@@ -54,10 +54,10 @@ export class ClientProcess {
     { program, log, hear }: Needs,
   ) {
     const child = fork(program, [order.name], {
-      env: asNode(),
+      env: runAsNodeEnvironment(),
       execArgv: [],
       serialization: 'advanced',
-      stdio: stdioApart('pipe', 'ignore', 'pipe', 'ipc'),
+      stdio: isolatedStdio('pipe', 'ignore', 'pipe', 'ipc'),
     });
     this.#child = child;
     this.pid = child.pid ?? null;

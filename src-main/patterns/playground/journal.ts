@@ -3,7 +3,7 @@ import type { PlaygroundState } from '@shared/contract/playground';
 type Journal = PlaygroundState['journal'];
 type Line = Journal[number];
 
-const MOST_LINES = 60;
+const MAX_LINES = 60;
 
 /** Whether it says that a worker got the lock. */
 export function isHandover(what: Line['what'] | undefined): boolean {
@@ -15,5 +15,5 @@ export function withLine(journal: Journal, line: Line): Journal {
   const [last, before] = journal;
   if (last && [line, last, before].every((each) => isHandover(each?.what)))
     return [{ ...line, skipped: (last.skipped ?? 0) + 1 }, ...journal.slice(1)];
-  return [line, ...journal.slice(0, MOST_LINES - 1)];
+  return [line, ...journal.slice(0, MAX_LINES - 1)];
 }

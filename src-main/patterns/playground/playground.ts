@@ -6,7 +6,7 @@ import {
   type ClientEvent,
   type ClientRole,
   firstClients,
-  MOST_CLIENTS,
+  MAX_CLIENTS,
   type PlayClient,
   type PlaygroundState,
   type Testimony,
@@ -16,8 +16,8 @@ import { Failure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
-import type { EtcdClient } from '../../etcd/links/client';
-import type { Access } from '../../etcd/links/credentials';
+import type { EtcdClient } from '../../etcd/client/client';
+import type { Access } from '../../etcd/client/credentials';
 import type { Mirror } from '../../etcd/watch/mirror';
 import type { MembersSource } from '../../members/source';
 import type { Timeline } from '../../timeline/timeline';
@@ -25,12 +25,12 @@ import type { ClientOrder, FromClient } from '../client/protocol';
 import type { Sites } from '../sites/sites';
 import { ClientProcess } from './client-process';
 import { isHandover, withLine } from './journal';
-import type { Plot } from './plot';
+import type { Sandbox } from './sandbox';
 import { Resource } from './resource';
 import { witness } from './witness';
 
 /** Long enough for a process to start, or for a dead holder's lease to run out. Milliseconds. */
-const [PATIENCE_MS, LOOK_MS] = [15_000, 20];
+const [MAX_WAIT_MS, LOOK_MS] = [15_000, 20];
 
 export interface PlaygroundNeeds {
   readonly sites: Sites;
@@ -60,14 +60,14 @@ export class Playground {
   #journal: PlaygroundState['journal'] = [];
   #access: Access;
 
-  /** Owns the plot, and starts the first clients. */
+  /** Owns the sandbox, and starts the first clients. */
   constructor(
-    readonly plot: Plot,
+    readonly sandbox: Sandbox,
     needs: PlaygroundNeeds,
   ) {
     this.#needs = needs;
     this.#access = needs.access;
-    const site = this.#store.add(needs.sites.hold(plot.site)).value;
+    const site = this.#store.add(needs.sites.hold(sandbox.site)).value;
     this.#mirror = site.mirror;
     this.#store.add(this.#mirror.onChange(() => this.#findExpired()));
     this.#store.add(needs.client.lineage.onWentBack(needs.outdated));
@@ -77,22 +77,22 @@ export class Playground {
       this.#note(testimony, { kind: 'testimony', testimony, term });
     const now = () => ({ ...this.state, holding: site.state.value.entries[0]?.lease });
     this.#store.add(witness(needs.members.state, now, tell));
-    for (const role of firstClients[plot.site.pattern]) this.add(role);
+    for (const role of firstClients[sandbox.site.pattern]) this.add(role);
   }
 
   get state(): PlaygroundState {
     const clients = [...this.#clients.values()].map((client) => this.#stateOf(client));
-    return { ...this.plot.site, clients, resource: this.#resource.state, journal: this.#journal };
+    return { ...this.sandbox.site, clients, resource: this.#resource.state, journal: this.#journal };
   }
 
   /** TOO_MANY_CLIENTS; NO_CLIENT for a role of another pattern. */
   add(role: ClientRole): void {
-    const { pattern, prefix } = this.plot.site;
+    const { pattern, prefix } = this.sandbox.site;
     if (!firstClients[pattern].includes(role)) throw new Failure('NO_CLIENT', {});
-    if (this.#clients.size >= MOST_CLIENTS) throw new Failure('TOO_MANY_CLIENTS', { limit: MOST_CLIENTS });
+    if (this.#clients.size >= MAX_CLIENTS) throw new Failure('TOO_MANY_CLIENTS', { limit: MAX_CLIENTS });
     let number = 1;
     while (this.#clients.has(`${role}-${number}`)) number++;
-    const { clusterId } = this.plot;
+    const { clusterId } = this.sandbox;
     this.#start({
       name: `${role}-${number}`,
       role,
@@ -132,13 +132,13 @@ export class Playground {
     this.#needs.changed();
   }
 
-  /** Ends all clients; see `Plot.clear` for the rest. */
+  /** Ends all clients; see `Sandbox.clear` for the rest. */
   async end(limitMs: number): Promise<boolean> {
     await this.#store.dispose();
     const clients = [...this.#clients.values()];
     for (const client of clients) client.act('kill');
     await Promise.all(clients.map(({ ended }) => ended));
-    return this.plot.clear(limitMs);
+    return this.sandbox.clear(limitMs);
   }
 
   /** Hands the connection's present access to all clients. They keep theirs while its password is missing. */
@@ -192,8 +192,8 @@ export class Playground {
   }
 
   async #until<T>(find: () => T): Promise<T> {
-    const patience = AbortSignal.timeout(PATIENCE_MS);
-    while (!find() && !patience.aborted && !this.#store.disposed) await pause(LOOK_MS);
+    const timeouts = AbortSignal.timeout(MAX_WAIT_MS);
+    while (!find() && !timeouts.aborted && !this.#store.disposed) await pause(LOOK_MS);
     return find();
   }
 

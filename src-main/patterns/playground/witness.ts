@@ -6,7 +6,7 @@ import type { Live } from '../../base/live';
 /** After an election, clients get this long to renew their leases and to resume their watches. Milliseconds. */
 const SETTLE_MS = 3000;
 /** On a busy machine they may need longer. They are then looked at again, so often and at this interval in milliseconds. */
-const [MOST_LOOKS, LOOK_MS] = [48, 250];
+const [MAX_LOOKS, LOOK_MS] = [48, 250];
 
 interface Clients extends Pick<PlaygroundState, 'pattern' | 'clients'> {
   /** The lease of the oldest key, which holds. Its client may not have heard that yet. */
@@ -37,7 +37,7 @@ export function witness(
     if (term !== undefined) before ??= { ...now(), term };
     term = present;
     clearTimeout(settling);
-    if (present !== undefined) settling = setTimeout(() => testify(present, MOST_LOOKS), SETTLE_MS);
+    if (present !== undefined) settling = setTimeout(() => testify(present, MAX_LOOKS), SETTLE_MS);
   });
   return toDisposable(() => {
     clearTimeout(settling);

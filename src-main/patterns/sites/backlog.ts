@@ -2,9 +2,9 @@ import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { When } from './history';
 
 /** Twice what a site holds, and far more than its history keeps. */
-const MOST_BYTES = 2 * 2 ** 20;
+const MAX_BYTES = 2 * 2 ** 20;
 /** Three times what a site holds. A merge leaves two thirds at most: every old key deleted, and as many new keys. */
-const MOST_CHANGES = 3000;
+const MAX_CHANGES = 3000;
 
 export interface Change {
   readonly key: string;
@@ -27,7 +27,7 @@ export class Backlog {
   add(change: Change): void {
     this.#changes.push(change);
     this.#bytes += change.key.length + (change.kv?.value.length ?? 0);
-    if (this.#bytes <= MOST_BYTES && this.#changes.length <= MOST_CHANGES) return;
+    if (this.#bytes <= MAX_BYTES && this.#changes.length <= MAX_CHANGES) return;
     const latest = new Map(this.take().map((each) => [each.key, each]));
     const when = { ...change.when, isSum: true };
     this.#changes = [...latest.values()]

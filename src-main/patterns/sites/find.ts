@@ -1,27 +1,27 @@
 import { setMaxListeners } from 'node:events';
 import { toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
-import { type FoundSite, LONGEST_PREFIX } from '@shared/contract/patterns';
+import { type FoundSite, MAX_PREFIX_LENGTH } from '@shared/contract/patterns';
 import { isFailure } from '../../base/failure';
-import { eachInSlices } from '../../base/pace/slices';
+import { eachInSlices } from '../../base/scheduling/slices';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
-import { keysIn } from '../../base/memory/key-run';
+import { keysIn } from '../../base/bytes/key-run';
 import { keyPages } from '../../etcd/calls/key-pages';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
 import { isOverLimit, readEach } from '../../etcd/calls/value-pages';
 import { VALUE_LIMIT } from '../../etcd/limits';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { EtcdClient } from '../../etcd/client/client';
 import { linkedAbort } from '../../etcd/signals';
 import { type Convention, conventions } from './conventions';
 
-const MOST_KEYS = 1_000_000;
-const MOST_RANGES = 100;
+const MAX_KEYS = 1_000_000;
+const MAX_RANGES = 100;
 /** Ranges that are read at once: each takes several round trips. */
 const AT_ONCE = 8;
 /** Prefixes that are checked for each convention. */
-const MOST_PREFIXES = 100;
+const MAX_PREFIXES = 100;
 /** Escaping makes a byte four characters at most. */
-const LONGEST_KEY = LONGEST_PREFIX / 4;
+const MAX_KEY_LENGTH = MAX_PREFIX_LENGTH / 4;
 
 /** A key that has a convention's shape. Its texts have one character for each byte. */
 interface Sample {
@@ -75,28 +75,28 @@ async function check(
 
 async function scan(client: EtcdClient, ranges: readonly KeyRange[], signal: AbortSignal) {
   const samples = conventions.map((convention) => ({ convention, byPrefix: new Map<string, Sample>() }));
-  let [seen, isWhole] = [0, ranges.length <= MOST_RANGES];
+  let [seen, isWhole] = [0, ranges.length <= MAX_RANGES];
   const take = (bytes: Uint8Array, revision: bigint) => {
     seen++;
-    if (bytes.length > LONGEST_KEY) return;
+    if (bytes.length > MAX_KEY_LENGTH) return;
     const key = Buffer.from(bytes).toString('latin1');
     for (const { convention, byPrefix } of samples) {
       const prefix = convention.shape.exec(key)?.[1];
       if (prefix === undefined) continue;
-      if (byPrefix.size < MOST_PREFIXES || byPrefix.has(prefix))
+      if (byPrefix.size < MAX_PREFIXES || byPrefix.has(prefix))
         byPrefix.set(prefix, { convention, prefix, key, revision });
       else isWhole = false;
       return;
     }
   };
-  const rest = ranges.slice(0, MOST_RANGES).values();
+  const rest = ranges.slice(0, MAX_RANGES).values();
   const reading = linkedAbort(signal);
   setMaxListeners(0, reading.signal);
   async function readRest(): Promise<void> {
     for (const each of rest) {
       for await (const page of keyPages(client, each, null, reading.signal)) {
         await eachInSlices(reading.signal, keysIn(page.runs()), (key) => take(key, page.revision));
-        if (seen > MOST_KEYS) return;
+        if (seen > MAX_KEYS) return;
       }
     }
   }
@@ -106,5 +106,5 @@ async function scan(client: EtcdClient, ranges: readonly KeyRange[], signal: Abo
     reading.abort();
     await reading.dispose();
   }
-  return { samples, isWhole: isWhole && seen <= MOST_KEYS };
+  return { samples, isWhole: isWhole && seen <= MAX_KEYS };
 }

@@ -1,7 +1,7 @@
 import type { SiteChange } from '@shared/contract/patterns';
 
 /** Revisions that are kept, and characters of all their keys and values. The newest is kept whatever its size. */
-const [MOST_CHANGES, MOST_TEXT] = [100, 2 ** 18];
+const [MAX_CHANGES, MAX_TEXT] = [100, 2 ** 18];
 
 export type When = Omit<SiteChange, 'keys'>;
 type ChangedKey = SiteChange['keys'][number];
@@ -51,7 +51,7 @@ export class History {
   }
 
   #dropOldest(): void {
-    while (this.#changes.length > (this.#size > MOST_TEXT ? 1 : MOST_CHANGES)) {
+    while (this.#changes.length > (this.#size > MAX_TEXT ? 1 : MAX_CHANGES)) {
       this.#size -= this.#changes.pop()?.size ?? 0;
       this.#hasDropped = true;
     }

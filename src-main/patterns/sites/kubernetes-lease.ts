@@ -1,6 +1,6 @@
 import type { Meaning } from '@shared/contract/patterns';
-import { Damaged, Fields } from '../../etcd/fields';
-import { MOST_OTHER_FIELDS } from '../../etcd/limits';
+import { MalformedMessage, Fields } from '../../etcd/fields';
+import { MAX_OTHER_FIELDS } from '../../etcd/limits';
 
 const MAGIC = Buffer.from('k8s\0');
 /** The year 2255. Seconds. */
@@ -23,14 +23,14 @@ export function kubernetesLease(value: Uint8Array): Pick<Meaning, 'who' | 'term'
       term: renewedAt === null ? null : { acquiredAt, endsAt: renewedAt + ttl * 1000, ttl },
     };
   } catch (error) {
-    if (error instanceof Damaged) return null;
+    if (error instanceof MalformedMessage) return null;
     throw error;
   }
 }
 
 function fieldAt(message: Uint8Array, ...[no, ...inner]: number[]): Fields | null {
   const fields = new Fields(message, 0, message.length);
-  for (let count = 0; count < MOST_OTHER_FIELDS && fields.next(); count++)
+  for (let count = 0; count < MAX_OTHER_FIELDS && fields.next(); count++)
     if (fields.no === no) return inner.length === 0 ? fields : fieldAt(fields.view(), ...inner);
   return null;
 }

@@ -7,11 +7,11 @@ import * as v from 'valibot';
 import { kubernetesLease } from './kubernetes-lease';
 
 /** No registration is larger. Bytes. */
-const LARGEST_READ = 4096;
+const MAX_READ_BYTES = 4096;
 /** Objects and lists in a registration, at most. The time to write them out grows with the square of their depth. */
-const MOST_PARTS = 200;
+const MAX_PARTS = 200;
 /** Characters that are shown of a name, an address or metadata. */
-const LONGEST = 300;
+const MAX_LENGTH = 300;
 
 /** The values that registries write. */
 export const registrations = {
@@ -22,9 +22,9 @@ export const registrations = {
 
 /** undefined when a value is not JSON, or too large for a registration. */
 export function jsonIn(value: Uint8Array): unknown {
-  if (value.length > LARGEST_READ) return undefined;
+  if (value.length > MAX_READ_BYTES) return undefined;
   const text = Buffer.from(value).toString();
-  return text.split(/[[{]/).length > MOST_PARTS ? undefined : jsonOf(text);
+  return text.split(/[[{]/).length > MAX_PARTS ? undefined : jsonOf(text);
 }
 
 /** What a key stands for in a pattern. Secrets are masked. */
@@ -32,22 +32,22 @@ export function meaningOf(pattern: Pattern, key: string, value: Uint8Array): Mea
   const parts = key.split('/');
   const [folder, last] = [parts.at(-2) ?? '', parts.at(-1) ?? ''];
   const safe = withoutSecrets(value);
-  const text = toText(safe.subarray(0, LARGEST_READ));
+  const text = toText(safe.subarray(0, MAX_READ_BYTES));
   const { service, who, metadata, term } = {
     service: folder,
     who: pattern === 'config' ? '' : text || last,
     metadata: '',
     term: null,
     ...(pattern === 'discovery' && instanceOf(jsonIn(safe), parts)),
-    ...(value.length <= LARGEST_READ && kubernetesLease(value)),
+    ...(value.length <= MAX_READ_BYTES && kubernetesLease(value)),
   };
   return { service: shown(service), who: shown(who), metadata: shown(metadata), term };
 }
 
 /** A Secret is not recognised any more once it is escaped or flattened. */
 function withoutSecrets(value: Uint8Array): Uint8Array {
-  const start = Buffer.from(value.subarray(0, LARGEST_READ)).toString();
-  const masked = maskStored(start, value.length > LARGEST_READ);
+  const start = Buffer.from(value.subarray(0, MAX_READ_BYTES)).toString();
+  const masked = maskStored(start, value.length > MAX_READ_BYTES);
   return masked === start ? value : Buffer.from(masked);
 }
 
@@ -79,6 +79,6 @@ function pairsOf(json: unknown): string {
 }
 
 function shown(text: string): string {
-  const masked = maskSecrets(text.slice(0, LARGEST_READ));
-  return masked.length > LONGEST ? `${masked.slice(0, LONGEST)}…` : masked;
+  const masked = maskSecrets(text.slice(0, MAX_READ_BYTES));
+  return masked.length > MAX_LENGTH ? `${masked.slice(0, MAX_LENGTH)}…` : masked;
 }

@@ -5,7 +5,7 @@ import { type Live, LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { EtcdClient } from '../../etcd/client/client';
 import { type Keys, Mirror } from '../../etcd/watch/mirror';
 import { Backlog } from './backlog';
 import { earlierKeys } from './earlier-keys';
@@ -117,7 +117,7 @@ export class SiteView implements Disposable {
     if (by !== this.#held.by) this.#held = { by, since };
   }
 
-  /** Whoever opens a configuration after a bad change wants to roll that one back. */
+  /** A user who opens a configuration after a bad change wants to roll that change back. */
   async #recallLatestChange(keys: Keys): Promise<void> {
     const { signal } = (this.#recall = new AbortController());
     // After a compaction there is no earlier revision, and so no change to tell.
@@ -137,7 +137,7 @@ export class SiteView implements Disposable {
   async #latestChange(keys: Keys, signal: AbortSignal): Promise<History> {
     const [history, listed, upToListing] = [new History(), new Map(this.#entries), this.#upToNow()];
     const latest = [...keys.values()].reduce(
-      (most, { modRevision }) => (modRevision > most ? modRevision : most),
+      (max, { modRevision }) => (modRevision > max ? modRevision : max),
       0n,
     );
     if (latest < 2n) return history;

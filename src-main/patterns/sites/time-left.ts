@@ -1,7 +1,7 @@
 import { signedLeaseId } from '@shared/lease-id';
 import { isFailure } from '../../base/failure';
 import { leaseTimeToLive } from '../../etcd/calls/lease';
-import type { EtcdClient } from '../../etcd/links/client';
+import type { EtcdClient } from '../../etcd/client/client';
 
 /** Asks the leader how long a lease still lasts, in whole seconds. 'unknown' when etcd does not say. */
 export async function timeLeft(client: EtcdClient, id: string) {

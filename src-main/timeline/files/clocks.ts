@@ -1,6 +1,6 @@
 import type { Moment } from '@shared/contract/moments';
 import type { Clock } from '@shared/contract/timeline';
-import { eachInSlices } from '../../base/pace/slices';
+import { eachInSlices } from '../../base/scheduling/slices';
 
 /** A message of only one direction that seems to take longer than this shows a wrong clock. Microseconds. */
 const SLOWEST_MESSAGE = 100_000;
@@ -27,19 +27,19 @@ export async function estimateClocks(
   const base = partners.indexOf(Math.max(...partners));
   const isOff = direct.some((row) => row.some((took) => took < -1000));
   const clocks = nodes.map((node, index): Clock => {
-    const [least, most] = [-bounds(index, base), bounds(base, index)];
+    const [min, max] = [-bounds(index, base), bounds(base, index)];
     if (index === base) return { node, ahead: 0, error: 0, isCorrected: false };
-    if (most === Infinity) return { node, ahead: null, error: null, isCorrected: false };
-    if (least === -Infinity) {
-      const ahead = most - slack;
+    if (max === Infinity) return { node, ahead: null, error: null, isCorrected: false };
+    if (min === -Infinity) {
+      const ahead = max - slack;
       return { node, ahead, error: null, isCorrected: isOff || ahead > SLOWEST_MESSAGE };
     }
-    const error = Math.max(slack, Math.ceil((most - least) / 2));
+    const error = Math.max(slack, Math.ceil((max - min) / 2));
     return {
       node,
-      ahead: Math.round((least + most) / 2),
+      ahead: Math.round((min + max) / 2),
       error,
-      isCorrected: isOff || least > 0 || most < 0,
+      isCorrected: isOff || min > 0 || max < 0,
     };
   });
   return [...clocks.splice(base, 1), ...clocks];

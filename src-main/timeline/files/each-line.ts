@@ -1,8 +1,8 @@
-import { Breather } from '../../base/pace/slices';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import { LineSplitter } from '../../logs/line-splitter';
 
 /** No line of etcd or of a recording is longer. Bytes. */
-export const LONGEST_LINE = 2 ** 16;
+export const MAX_LINE_LENGTH = 2 ** 16;
 /** Bytes between two looks at the clock. */
 const AT_ONCE = 2 ** 12;
 
@@ -18,13 +18,13 @@ export async function eachLine(
   take: (text: string) => void,
   tooLong: () => void = () => undefined,
 ): Promise<void> {
-  const splitter = new LineSplitter(LONGEST_LINE);
-  const breather = new Breather();
+  const splitter = new LineSplitter(MAX_LINE_LENGTH);
+  const yielder = new EventLoopYielder();
   for await (const chunk of chunks) {
     for (let at = 0; at < chunk.length; at += AT_ONCE) {
       for (const { text } of splitter.push(chunk.subarray(at, at + AT_ONCE))) take(text);
       if (splitter.isCutting) tooLong();
-      if (breather.isDue) await breather.breathe();
+      if (yielder.isDue) await yielder.yieldNow();
       signal?.throwIfAborted();
     }
   }

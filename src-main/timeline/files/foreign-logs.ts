@@ -1,5 +1,5 @@
-import { LONGEST_NAME } from '@shared/contract/moments';
-import { MOST_LANES } from '@shared/contract/timeline';
+import { MAX_NAME_LENGTH } from '@shared/contract/moments';
+import { MAX_LANES } from '@shared/contract/timeline';
 import { LATEST, microsOf } from '@shared/micros';
 import { Failure } from '../../base/failure';
 import { fieldOf, type LogRecord } from '../../logs/record';
@@ -8,11 +8,11 @@ import { raftEvent } from '../../raft/raft-event';
 import { foreignLine } from './foreign-line';
 
 /** Lines of one import, at most: all of them are in memory meanwhile. */
-const MOST_LINES = 300_000;
+const MAX_LINES = 300_000;
 /** Their fields together, at most. Each takes about 50 bytes, however short it is. */
-const MOST_FIELDS = 10 * MOST_LINES;
+const MAX_FIELDS = 10 * MAX_LINES;
 /** Lines of other programs, at most. They are not kept, but each can take 10 µs. */
-const MOST_UNREAD = 1_000_000;
+const MAX_UNREAD = 1_000_000;
 
 /** The lines of one file with one prefix. */
 interface Stream {
@@ -26,7 +26,7 @@ export interface ForeignLine {
   readonly file: number;
   readonly record: LogRecord;
   readonly stream: Stream;
-  /** Of the member that wrote it, if it says so. */
+  /** Of the member that wrote the line, if the line names it. */
   readonly memberId: string | null;
 }
 
@@ -47,7 +47,7 @@ export class ForeignLogs {
     const at = microsOf(line?.record.at ?? '');
     if (!line || !(at > 0 && at < LATEST)) {
       if (text.trim() !== '') this.unread++;
-      if (this.unread > MOST_UNREAD) throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
+      if (this.unread > MAX_UNREAD) throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
       return;
     }
     const { source, record } = line;
@@ -68,9 +68,9 @@ export class ForeignLogs {
     if (clusterId !== null && clusterId !== '0') this.clusterIds.add(clusterId);
     this.lines.push({ at, file, record, stream, memberId });
     this.#fields += record.fields.length;
-    if (this.lines.length > MOST_LINES || this.#fields > MOST_FIELDS)
+    if (this.lines.length > MAX_LINES || this.#fields > MAX_FIELDS)
       throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
-    if (this.#published.size > MOST_LANES) throw new Failure('IMPORT_REFUSED', { why: 'too-many-nodes' });
+    if (this.#published.size > MAX_LANES) throw new Failure('IMPORT_REFUSED', { why: 'too-many-nodes' });
   }
 
   /** The name of each member, by its ID. One without a name of its own goes by its ID. */
@@ -83,7 +83,7 @@ export class ForeignLogs {
     const guesses = [...this.#published].map(([id, published]) => ({
       id,
       isSure: published !== null,
-      name: (published ?? ofStreams.get(id) ?? '').slice(0, LONGEST_NAME),
+      name: (published ?? ofStreams.get(id) ?? '').slice(0, MAX_NAME_LENGTH),
     }));
     const isUnique = (name: string) =>
       name !== '' && guesses.filter((each) => each.name === name).length === 1;

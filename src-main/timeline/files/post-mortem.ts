@@ -1,7 +1,7 @@
 import type { Moment } from '@shared/contract/moments';
 import type { LogLine } from '@shared/contract/timeline';
 import { Failure } from '../../base/failure';
-import { eachInSlices, sortedInSlices } from '../../base/pace/slices';
+import { eachInSlices, sortedInSlices } from '../../base/scheduling/slices';
 import { LogReader, withName } from '../../raft/log-reader';
 import { estimateClocks } from './clocks';
 import { eachLine } from './each-line';

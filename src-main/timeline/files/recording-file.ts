@@ -2,7 +2,7 @@ import { rename, rm } from 'node:fs/promises';
 import {
   type ClientNews,
   clientSample,
-  LONGEST_TEXT,
+  MAX_TEXT_LENGTH,
   type Moment,
   moment,
   period,
@@ -11,13 +11,13 @@ import { type LogLine, logLine, type RecordingHead, recordingHead } from '@share
 import { LATEST } from '@shared/micros';
 import * as v from 'valibot';
 import { Failure } from '../../base/failure';
-import { onDisk } from '../../base/files/file-failure';
+import { withFileFailures } from '../../base/files/file-failure';
 import { FileFormat } from '../../base/files/file-format';
 import { openRegular } from '../../base/files/regular-file';
-import { sortedInSlices } from '../../base/pace/slices';
-import { PRIVATE_FILE } from '../../base/private';
+import { sortedInSlices } from '../../base/scheduling/slices';
+import { PRIVATE_FILE } from '../../base/files/modes';
 import { fieldsText, type LogRecord } from '../../logs/record';
-import { type Chunks, eachLine, LONGEST_LINE } from './each-line';
+import { type Chunks, eachLine, MAX_LINE_LENGTH } from './each-line';
 
 /*
  * A recording is lines of JSON: its head, then `[kind, item]` for each moment, sample, outage and log line, each kind in the
@@ -38,13 +38,13 @@ const schemas = { moments: moment, samples: clientSample, outages: period, lines
 type Kind = keyof typeof schemas;
 const KINDS = ['moments', 'samples', 'outages', 'lines'] as const satisfies readonly Kind[];
 /** More than the app ever writes, whether from a live timeline or from logs. */
-const MOST_ITEMS = { moments: 310_000, samples: 100_000, outages: 100_000, lines: 700_000 };
+const MAX_ITEMS = { moments: 310_000, samples: 100_000, outages: 100_000, lines: 700_000 };
 const item = v.tuple([v.picklist(KINDS), v.unknown()]);
 const END = '["end"]';
 const WRITTEN_AT_ONCE = 1000;
 
 export function lineOf(record: LogRecord, node: string, at: number): LogLine {
-  const text = [record.message, ...fieldsText(record)].join('  ').slice(0, LONGEST_TEXT);
+  const text = [record.message, ...fieldsText(record)].join('  ').slice(0, MAX_TEXT_LENGTH);
   return { at, node, level: record.level, text };
 }
 
@@ -56,7 +56,7 @@ export function isRecording([first]: readonly Buffer[]): boolean {
 /** Writes the whole file or none. Throws as `fileFailure`. */
 export function writeRecording(path: string, content: Content): Promise<void> {
   const unfinished = `${path}.tmp`;
-  return onDisk(path, 'write', async () => {
+  return withFileFailures(path, 'write', async () => {
     const lines = await sortedInSlices(undefined, content.lines, (one, other) => one.at - other.at);
     const file = await openRegular(unfinished, 'replace', PRIVATE_FILE);
     try {
@@ -84,13 +84,13 @@ export function writeRecording(path: string, content: Content): Promise<void> {
 /** Reads only the first line. Throws as `parseRecording`, and Node's system errors. */
 export async function readHead(path: string): Promise<RecordingHead> {
   const file = await openRegular(path, 'read');
-  const { buffer, bytesRead } = await file.read(Buffer.alloc(LONGEST_LINE)).finally(() => file.close());
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(MAX_LINE_LENGTH)).finally(() => file.close());
   return headOf(buffer.toString('utf8', 0, bytesRead).split('\n', 1).join(), path);
 }
 
 /** Throws as `parseRecording` and `fileFailure`. */
 export function readRecording(path: string, signal?: AbortSignal): Promise<Content> {
-  return onDisk(path, 'read', async () =>
+  return withFileFailures(path, 'read', async () =>
     parseRecording((await openRegular(path, 'read')).createReadStream(), path, signal),
   );
 }
@@ -116,7 +116,7 @@ export async function parseRecording(chunks: Chunks, path: string, signal?: Abor
     const last = alike.at(-1);
     if (last && 'at' in last && 'at' in each && each.at < last.at) throw new RangeError('order');
     if (('at' in each ? each.at : Math.max(each.from, each.to)) > LATEST) throw new RangeError('time');
-    if (alike.push(each) > MOST_ITEMS[kind]) throw new RangeError('count');
+    if (alike.push(each) > MAX_ITEMS[kind]) throw new RangeError('count');
   };
   const refuseLong = () => {
     read.line++;

@@ -1,4 +1,4 @@
-import { MOST_IMPORTED } from '@shared/contract/timeline';
+import { MAX_IMPORTED } from '@shared/contract/timeline';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
 
@@ -38,7 +38,7 @@ export class Upload implements Disposable {
     }
     if (id !== this.#id || offset !== this.#bytes)
       throw new Failure('IMPORT_REFUSED', { why: 'interrupted' });
-    if (offset + bytes.length > MOST_IMPORTED) throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
+    if (offset + bytes.length > MAX_IMPORTED) throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
     const known = this.#files.get(file) ?? { name, chunks: [] };
     known.chunks.push(Buffer.from(bytes));
     this.#files.set(file, known);

@@ -9,12 +9,19 @@ import type { Live } from '../../base/live';
 import type { Entry } from '../../logs/entry';
 import type { NodeLog } from '../../logs/node-log';
 import { LogReader } from '../../raft/log-reader';
-import { type Became, followLags, followUnlogged, type Tell, type Told, teller } from './status-feed';
+import {
+  type Became,
+  followLags,
+  followUnlogged,
+  type RecordMoment,
+  type TimelineSink,
+  momentRecorder,
+} from './status-feed';
 
 /** Feeds the timeline of a local cluster with its nodes' logs, and with what no log has: a killed node writes nothing. */
 export class LocalFeed implements Disposable {
-  readonly #timeline: Told;
-  readonly #tell: Tell;
+  readonly #timeline: TimelineSink;
+  readonly #tell: RecordMoment;
   readonly #members: Live<MembersState>;
   readonly #logOf: (node: string) => NodeLog;
   readonly #store = new DisposableStore();
@@ -24,9 +31,9 @@ export class LocalFeed implements Disposable {
   readonly #unreached = new Map<string, string>();
   #cluster: Cluster | null = null;
 
-  constructor(timeline: Told, members: Live<MembersState>, logOf: (node: string) => NodeLog) {
+  constructor(timeline: TimelineSink, members: Live<MembersState>, logOf: (node: string) => NodeLog) {
     this.#timeline = timeline;
-    this.#tell = teller(timeline);
+    this.#tell = momentRecorder(timeline);
     this.#members = members;
     this.#logOf = logOf;
     this.#store.add(followLags(members, this.#tell));

@@ -1,30 +1,30 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MemberRow, MembersState } from '@shared/contract/members';
-import { CLUSTER, type Happening, LONGEST_NAME, type Moment } from '@shared/contract/moments';
+import { CLUSTER, type Happening, MAX_NAME_LENGTH, type Moment } from '@shared/contract/moments';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { Live } from '../../base/live';
 
 /** What a feed needs of a timeline. */
-export interface Told {
+export interface TimelineSink {
   add(moment: Moment): void;
   name(memberId: string, node: string): void;
 }
 
 /** Tells what the app did or saw; `at` is microseconds since 1970, and now by default. */
-export type Tell = (node: string, what: Happening, at?: number) => void;
+export type RecordMoment = (node: string, what: Happening, at?: number) => void;
 
-export function teller(timeline: Told): Tell {
+export function momentRecorder(timeline: TimelineSink): RecordMoment {
   return (node, what, at = Date.now() * 1000) =>
-    timeline.add({ at, node: node.slice(0, LONGEST_NAME), what, line: null });
+    timeline.add({ at, node: node.slice(0, MAX_NAME_LENGTH), what, line: null });
 }
 
 /** A follower learns with the next message what is committed, so a few entries are no lag. */
-const LEAST_LAG = 20;
+const MIN_LAG = 20;
 /** A lag that lasts is told this often. Milliseconds. */
 const LAG_EVERY_MS = 900;
 
 /** Tells how far followers are behind. Each answer is compared with the leader's answer before it, so the lag is at least that. */
-export function followLags(members: Live<MembersState>, tell: Tell): Disposable {
+export function followLags(members: Live<MembersState>, tell: RecordMoment): Disposable {
   const told = new Map<string, { readonly entries: number; readonly tick: number }>();
   let before = members.value;
   return members.onChange(() => {
@@ -36,7 +36,7 @@ export function followLags(members: Live<MembersState>, tell: Tell): Disposable 
       if (failure || !status?.raftIndex || rows.some((row) => row.endpoint === endpoint && row.at === at))
         continue;
       const behind = Math.min(Number(committed) - Number(status.raftIndex), Number.MAX_SAFE_INTEGER);
-      const entries = behind < LEAST_LAG ? 0 : behind;
+      const entries = behind < MIN_LAG ? 0 : behind;
       const last = told.get(endpoint) ?? { entries: 0, tick: -Infinity };
       if (entries === last.entries || performance.now() - last.tick < LAG_EVERY_MS) continue;
       told.set(endpoint, { entries, tick: performance.now() });
@@ -57,7 +57,7 @@ export type Became = Extract<Happening, { kind: 'became' }>;
 export function followUnlogged(
   members: Live<MembersState>,
   roles: Map<string, Became>,
-  tell: Tell,
+  tell: RecordMoment,
 ): Disposable {
   const unlogged = new Map<string, { readonly what: Became; readonly tick: number }>();
   return members.onChange(() => {
@@ -84,16 +84,16 @@ function isNewer(shown: Became, last: Became): boolean {
  */
 export function followStatus(
   members: Live<MembersState>,
-  timeline: Told,
+  timeline: TimelineSink,
   seen: { clusterId?: string } = {},
 ): Disposable {
-  const tell = teller(timeline);
+  const tell = momentRecorder(timeline);
   const told = new Map<string, readonly Happening[]>();
   const take = () => {
     const { rows, list, clusters, leader } = members.value;
     // Members have their names once they are listed.
     const known = list === null || clusters !== null ? [] : rows.filter(({ status }) => status !== null);
-    // Of several endpoints of one member, one that answers counts.
+    // When a member has several endpoints, prefer one that answers.
     const byName = new Map(
       known
         .toSorted((one, other) => Number(!one.failure) - Number(!other.failure))
@@ -140,5 +140,5 @@ function shownBy({ status, failure }: MemberRow): readonly Happening[] {
 
 function following({ status, failure }: MemberRow, leader: MembersState['leader']): readonly Happening[] {
   if (failure || !leader || status?.leader !== leader.memberId || !status.raftTerm) return [];
-  return [{ kind: 'follows', peer: leader.name.slice(0, LONGEST_NAME), term: status.raftTerm }];
+  return [{ kind: 'follows', peer: leader.name.slice(0, MAX_NAME_LENGTH), term: status.raftTerm }];
 }

@@ -1,8 +1,11 @@
 import type { Encoded, Obstacle } from '@shared/contract/values';
-import { type Context, Misfit, mistakeOf } from '../format/format';
+import { type Context, EncodeError, mistakeOf } from '../format/format';
 import type { Step, Unwrapped } from './steps';
 
-/** The one rule for saving: each step must give back its bytes from what it made of them. null when all do. */
+/**
+ * Why a decoded value cannot be saved; null when it can. Each step must encode its result back to exactly the original
+ * bytes.
+ */
 export function obstacleOf({ steps, stopped }: Unwrapped, context: Context): Obstacle | null {
   if (stopped) return { format: stopped.format, why: 'inexact' };
   const all = steps.flatMap((step): Obstacle[] => {
@@ -26,7 +29,7 @@ export function wrap(edit: Buffer, { steps }: Unwrapped, context: Context): Enco
   try {
     const value = steps.reduceRight((content, { format, from, to }) => {
       if (content.equals(to)) return from;
-      if (!format.encode) throw new Misfit();
+      if (!format.encode) throw new EncodeError();
       return format.encode(content, from, context);
     }, edit);
     return { value };

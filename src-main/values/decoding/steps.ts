@@ -5,14 +5,14 @@ import {
   MAX_STEPS,
   type ValueFact,
 } from '@shared/contract/values';
-import { SHORTEST_ENCODED } from '@shared/values/plain';
+import { MIN_ENCODED_LENGTH } from '@shared/values/plain';
 import { isJson } from '@shared/values/json';
 import * as v from 'valibot';
 import { checkSize, type Context, type Format, TooLarge } from '../format/format';
 import { objectInJson } from '../format/preview';
 import { formats } from './table';
 
-/** One format taken off a value. */
+/** One decoded layer of a value. */
 export interface Step {
   readonly name: FormatName;
   readonly format: Format;
@@ -65,7 +65,7 @@ function sureStep(value: Buffer, context: Context): Step | Stop | null {
   let stop: Stop | null = null;
   for (const name of formatName.options) {
     const chance = formats[name].detect(value, context);
-    const isOpenQuestion = name === 'base64' && value.length >= SHORTEST_ENCODED;
+    const isOpenQuestion = name === 'base64' && value.length >= MIN_ENCODED_LENGTH;
     if (!chance || (chance === 'possible' && !isOpenQuestion)) continue;
     const step = stepBy(name, value, context);
     if ('to' in step) {

@@ -8,7 +8,7 @@ import {
   type Obstacle,
   type ValuePreview,
 } from '@shared/contract/values';
-import { asBuffer } from '../../base/memory/buffer';
+import { asBuffer } from '../../base/bytes/buffer';
 import type { Context } from '../format/format';
 import { fieldsAt, previewOf } from '../format/preview';
 import { check } from '../languages/languages';

@@ -34,7 +34,7 @@ export interface Format {
 }
 
 /** An edit that cannot be encoded. `at` counts UTF-16 units of its text; `detail` names a field, or quotes a parser. */
-export class Misfit extends Error {
+export class EncodeError extends Error {
   constructor(
     readonly at: number | null = null,
     readonly detail: string | null = null,
@@ -45,7 +45,7 @@ export class Misfit extends Error {
 }
 
 /** A mapping has the name in `detail` twice. */
-export class RepeatedName extends Misfit {}
+export class RepeatedName extends EncodeError {}
 
 /** A value that decodes to more than `MAX_DECODED` bytes. */
 export class TooLarge extends Error {}
@@ -56,15 +56,16 @@ export function checkSize(size: number): void {
 }
 
 /** A parser may quote all of its input. Characters. */
-const LONGEST_DETAIL = 300;
+const MAX_DETAIL_LENGTH = 300;
 
 /** What a window is told about anything that a parser or an encoder has thrown. */
 export function mistakeOf(error: unknown): Mistake {
-  const { at, detail, expected } = error instanceof Misfit ? error : new Misfit(null, errorText(error));
+  const { at, detail, expected } =
+    error instanceof EncodeError ? error : new EncodeError(null, errorText(error));
   return {
     at,
     expected,
-    detail: detail ? detail.slice(0, LONGEST_DETAIL) : null,
+    detail: detail ? detail.slice(0, MAX_DETAIL_LENGTH) : null,
     ...(error instanceof RepeatedName && { repeated: true }),
   };
 }

@@ -4,28 +4,28 @@ import { jsonOf } from '@shared/values/json';
 import { CONTROLS } from '@shared/values/plain';
 import { MASK, maskSecrets } from '@shared/values/secrets';
 import * as v from 'valibot';
-import { fieldOf, MOST_PARSED } from '../../base/json-field';
-import { shown } from '../../base/large-parts';
+import { fieldOf, MAX_PARSED } from '../../base/search/json-field';
+import { truncated } from '../../base/bytes/truncate';
 
 /** Characters of a preview, and the bytes of one in hex. */
 const [LINE, HEX_BYTES] = [200, 32];
 /** The longest name in Kubernetes. */
-const LONGEST_NAME = 253;
+const MAX_NAME_LENGTH = 253;
 
-/** The text that some bytes are; null when they are not UTF-8, or have control characters. */
+/** The bytes as text; null when they are not UTF-8, or have control characters. */
 export function textOf(bytes: Buffer): string | null {
   const text = isUtf8(bytes) ? bytes.toString() : null;
   return text === null || CONTROLS.test(text) ? null : text;
 }
 
-const name = v.pipe(v.string(), v.maxLength(LONGEST_NAME));
+const name = v.pipe(v.string(), v.maxLength(MAX_NAME_LENGTH));
 const jsonObject = v.object({
   apiVersion: name,
   kind: name,
   metadata: v.object({ name, namespace: v.optional(name, ''), uid: v.optional(name, '') }),
 });
 
-/** The Kubernetes object that some JSON is, as a custom resource is stored; null for anything else. */
+/** Recognises a Kubernetes object in JSON, which is how custom resources are stored; null for anything else. */
 export function objectInJson(content: Buffer): ValueFact | null {
   if (!content.includes('"apiVersion"')) return null;
   const { success, output } = v.safeParse(jsonObject, jsonOf(content.toString()));
@@ -44,8 +44,8 @@ export function previewOf(content: Buffer, steps: FormatName[], fact: ValueFact 
 export function fieldsAt(paths: readonly string[]): (content: Buffer) => (string | null)[] {
   const readers = paths.map(fieldOf);
   return (content) => {
-    const masked = Buffer.from(content.length > MOST_PARSED ? '' : maskSecrets(content.toString()));
-    return readers.map((read) => read(masked)).map((field) => field && shown(field.toString()));
+    const masked = Buffer.from(content.length > MAX_PARSED ? '' : maskSecrets(content.toString()));
+    return readers.map((read) => read(masked)).map((field) => field && truncated(field.toString()));
   };
 }
 

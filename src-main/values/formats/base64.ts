@@ -1,5 +1,5 @@
 import { isJson } from '@shared/values/json';
-import { type Format, Misfit } from '../format/format';
+import { type Format, EncodeError } from '../format/format';
 
 const withoutLineEnds = (value: Buffer) => value.toString('latin1').replace(/\r?\n/g, '');
 
@@ -11,7 +11,7 @@ export const base64: Format = {
     const digits = withoutLineEnds(value);
     // Node skips what is no digit.
     const content = Buffer.from(digits, 'base64');
-    if (writtenLike(digits, content) !== digits) throw new Misfit();
+    if (writtenLike(digits, content) !== digits) throw new EncodeError();
     return content;
   },
   encode(content, before) {
@@ -40,7 +40,7 @@ export const jwt: Format = {
   decode(value) {
     const [header = '', payload = '', signature, ...more] = value.toString().trimEnd().split('.');
     if (signature === undefined || more.length > 0 || /[^\w-]/.test(header + payload + signature))
-      throw new Misfit();
+      throw new EncodeError();
     return Buffer.from(`{"header":${jsonIn(header)},"payload":${jsonIn(payload)}}`);
   },
 };
@@ -48,6 +48,6 @@ export const jwt: Format = {
 /** The text itself, so that long numbers stay exact. */
 function jsonIn(part: string): string {
   const json = Buffer.from(part, 'base64url').toString();
-  if (!isJson(json)) throw new Misfit();
+  if (!isJson(json)) throw new EncodeError();
   return json;
 }

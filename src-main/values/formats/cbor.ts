@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { decode, encode, encodedNumber, getEncoded, Simple, Tag } from 'cbor2';
-import { asBuffer } from '../../base/memory/buffer';
+import { asBuffer } from '../../base/bytes/buffer';
 import type { Format } from '../format/format';
 import { Float, fromJson, toJson } from './data-json';
 

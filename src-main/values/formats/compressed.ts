@@ -3,7 +3,7 @@ import { MAX_DECODED } from '@shared/contract/values';
 import { Decompress } from 'fzstd';
 import * as v from 'valibot';
 import { systemErrorCode } from '../../base/failure';
-import { checkSize, type Format, Misfit, TooLarge } from '../format/format';
+import { checkSize, type Format, EncodeError, TooLarge } from '../format/format';
 
 /** What zlib returns with `info`, which Node's types do not know. */
 const inflated = v.object({
@@ -15,7 +15,7 @@ const inflated = v.object({
 function inflate(by: typeof inflateSync, value: Buffer): Buffer {
   try {
     const { buffer, engine } = v.parse(inflated, by(value, { maxOutputLength: MAX_DECODED, info: true }));
-    if (engine.bytesWritten < value.length) throw new Misfit();
+    if (engine.bytesWritten < value.length) throw new EncodeError();
     return buffer;
   } catch (error) {
     throw systemErrorCode(error) === 'ERR_BUFFER_TOO_LARGE' ? new TooLarge() : error;
@@ -43,7 +43,7 @@ export const zlib: Format = {
 
 const ZSTD_MAGIC = '28b52ffd';
 /** Twice what the largest value needs in full blocks. Bytes. */
-const MOST_MOVED = 256 * MAX_DECODED;
+const MAX_MOVED = 256 * MAX_DECODED;
 
 /** RFC 8878. It is only read, because Node 20 cannot write it, and its checksum is not checked. */
 export const zstd: Format = {
@@ -54,7 +54,7 @@ export const zstd: Format = {
       const { end, window, blocks } = frameAt(value, at);
       // The library allocates the window that a header asks for, and moves all of it for each block.
       checkSize(window);
-      if ((moved += window * blocks) > MOST_MOVED) throw new TooLarge();
+      if ((moved += window * blocks) > MAX_MOVED) throw new TooLarge();
       at = end;
     }
     const parts: Uint8Array[] = [];
@@ -68,7 +68,7 @@ export const zstd: Format = {
 };
 
 function frameAt(value: Buffer, start: number): { end: number; window: number; blocks: number } {
-  if (value.toString('hex', start, start + 4) !== ZSTD_MAGIC) throw new Misfit();
+  if (value.toString('hex', start, start + 4) !== ZSTD_MAGIC) throw new EncodeError();
   const flags = value.readUInt8(start + 4);
   const [isOneSegment, hasChecksum] = [(flags & 0x20) !== 0, (flags & 4) !== 0];
   const dictionaryBytes = (2 ** (flags & 3)) >> 1;

@@ -1,5 +1,5 @@
-import { asBuffer } from '../../base/memory/buffer';
-import { Misfit } from '../format/format';
+import { asBuffer } from '../../base/bytes/buffer';
+import { EncodeError } from '../format/format';
 import { JsonBytes } from './json-bytes';
 import { checkUniqueNames } from '../format/unique-keys';
 
@@ -9,7 +9,7 @@ import { checkUniqueNames } from '../format/unique-keys';
  */
 
 /** Data with more levels is refused. */
-export const DEEPEST = 100;
+export const MAX_DEPTH = 100;
 const BYTES = '$bytes';
 /** Marks an integer on its way through `JSON.parse`, which would round it. */
 const INTEGER = '\u0000integer';
@@ -24,7 +24,7 @@ export class Float {
 export function toJson(data: unknown, replace: (part: unknown) => unknown): Buffer {
   const out = new JsonBytes();
   function write(given: unknown, depth: number): void {
-    if (depth > DEEPEST) throw new Misfit();
+    if (depth > MAX_DEPTH) throw new EncodeError();
     const part = typeof given === 'object' ? replace(given) : given;
     if (typeof part === 'string') out.string(part);
     else if (typeof part !== 'object' || part === null) out.ascii(scalarText(part));
@@ -84,10 +84,10 @@ export function fromJson(content: Buffer, revive: (part: unknown) => unknown): u
   checkUniqueNames(text);
   const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token, at: number) => {
     // UTF-8 has no form for half a surrogate pair.
-    if (/\\ud/i.test(token) && /\p{Cs}/u.test(String(JSON.parse(token)))) throw new Misfit(at);
+    if (/\\ud/i.test(token) && /\p{Cs}/u.test(String(JSON.parse(token)))) throw new EncodeError(at);
     if (/^-?\d+$/.test(token)) return token.length < 10 ? token : JSON.stringify({ [INTEGER]: token });
     // The libraries would write 1e999 as infinity, and 2.0 as an integer.
-    if (Math.abs(Number(token)) === Infinity) throw new Misfit(at, token);
+    if (Math.abs(Number(token)) === Infinity) throw new EncodeError(at, token);
     return Number.isInteger(Number(token)) ? JSON.stringify({ [FLOAT]: token }) : token;
   });
   return JSON.parse(marked, (name, part: unknown) => {
@@ -101,12 +101,12 @@ export function fromJson(content: Buffer, revive: (part: unknown) => unknown): u
 
 function integerOf(digits: string, text: string): number | bigint {
   const integer = BigInt(digits);
-  if (integer < -(2n ** 63n) || integer >= 2n ** 64n) throw new Misfit(text.indexOf(digits), digits);
+  if (integer < -(2n ** 63n) || integer >= 2n ** 64n) throw new EncodeError(text.indexOf(digits), digits);
   return integer < -(2n ** 31n) || integer >= 2n ** 32n ? integer : Number(integer);
 }
 
 function bytesOf(hex: string): Uint8Array {
   const bytes = Buffer.from(hex, 'hex');
-  if (2 * bytes.length !== hex.length) throw new Misfit(null, BYTES);
+  if (2 * bytes.length !== hex.length) throw new EncodeError(null, BYTES);
   return new Uint8Array(bytes);
 }

@@ -2,7 +2,7 @@ import { encode, ExtData } from '@msgpack/msgpack';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
-import { Misfit } from '../format/format';
+import { EncodeError } from '../format/format';
 import { msgpackToJson } from './msgpack-json';
 
 const read = (bytes: Uint8Array) => msgpackToJson(Buffer.from(bytes)).toString();
@@ -45,4 +45,4 @@ it.each([
   ['a list that claims four billion items', 'dd ffffffff 00'],
   ['a list as a key', '81 9100 00'],
   ['endless nesting', `${'91'.repeat(100_000)} 00`],
-])('refuses %s', (_, digits) => expect(() => read(hex(digits))).toThrow(Misfit));
+])('refuses %s', (_, digits) => expect(() => read(hex(digits))).toThrow(EncodeError));

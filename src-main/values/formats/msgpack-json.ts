@@ -1,6 +1,6 @@
 import { decodeTimestampExtension, EXT_TIMESTAMP } from '@msgpack/msgpack';
-import { Misfit } from '../format/format';
-import { bytesText, DEEPEST, floatText } from './data-json';
+import { EncodeError } from '../format/format';
+import { bytesText, MAX_DEPTH, floatText } from './data-json';
 import { JsonBytes } from './json-bytes';
 
 /** The first head of each family, as the specification names them. Within a family, each head doubles the width. */
@@ -43,7 +43,7 @@ class Reader {
   ) {}
 
   item(depth: number): void {
-    if (depth > DEEPEST) throw new Misfit();
+    if (depth > MAX_DEPTH) throw new EncodeError();
     const head = this.value[this.#take(1)] ?? 0;
     if (head < Head.fixmap) this.out.ascii(String(head));
     else if (head < Head.fixarray) this.#map(head - Head.fixmap, depth);
@@ -70,7 +70,7 @@ class Reader {
     for (let left = length; left > 0; left--) {
       const start = this.out.length;
       // A key may have nothing inside it: each level would double its escapes.
-      this.item(DEEPEST);
+      this.item(MAX_DEPTH);
       this.out.quoteFrom(start);
       this.out.ascii(':');
       this.item(depth + 1);
@@ -92,7 +92,7 @@ class Reader {
     if (head >= Head.ext8) return this.#extension(this.#unsigned(1 << (head - Head.ext8)));
     if (head >= Head.bin8) return bytesText(this.#bytes(this.#unsigned(1 << (head - Head.bin8))));
     const word = WORDS[head - Head.nil];
-    if (word === undefined) throw new Misfit();
+    if (word === undefined) throw new EncodeError();
     return word;
   }
 
@@ -119,11 +119,11 @@ class Reader {
     return this.value.subarray(this.#take(length), this.#at);
   }
 
-  /** Moves past so many bytes, and returns where they begin. */
+  /** Moves past this many bytes, and returns where they begin. */
   #take(length: number): number {
     const start = this.#at;
     this.#at += length;
-    if (this.#at > this.value.length) throw new Misfit();
+    if (this.#at > this.value.length) throw new EncodeError();
     return start;
   }
 }

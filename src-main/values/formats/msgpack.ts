@@ -1,6 +1,6 @@
 import { encode, ExtData } from '@msgpack/msgpack';
 import { once } from '@shared/values/once';
-import { asBuffer } from '../../base/memory/buffer';
+import { asBuffer } from '../../base/bytes/buffer';
 import type { Format } from '../format/format';
 import { Float, fromJson } from './data-json';
 import { Head, msgpackToJson } from './msgpack-json';

@@ -1,5 +1,5 @@
 import { once } from '@shared/values/once';
-import { type Format, Misfit } from '../format/format';
+import { type Format, EncodeError } from '../format/format';
 import { textOf } from '../format/preview';
 
 const NS_PER_SECOND = 10n ** 9n;
@@ -12,12 +12,12 @@ const offeredAt = (value: Buffer, ...lengths: number[]) =>
 
 function matched(content: Buffer, pattern: RegExp): RegExpExecArray {
   const match = pattern.exec(content.toString().trim());
-  if (!match) throw new Misfit();
+  if (!match) throw new EncodeError();
   return match;
 }
 
 function bigEndian(integer: bigint, length: number): Buffer {
-  if (BigInt.asUintN(8 * length, integer) !== integer) throw new Misfit();
+  if (BigInt.asUintN(8 * length, integer) !== integer) throw new EncodeError();
   return Buffer.from(integer.toString(16).padStart(2 * length, '0'), 'hex');
 }
 
@@ -35,7 +35,7 @@ function unitsPerSecond(value: Buffer): bigint {
   const units = [1n, 1000n, 1_000_000n, NS_PER_SECOND].find(
     (each) => count / each >= EARLIEST && count / each < LATEST,
   );
-  if (units === undefined) throw new Misfit();
+  if (units === undefined) throw new EncodeError();
   return units;
 }
 
@@ -54,10 +54,10 @@ export const time: Format = {
     const [, second = '', fraction = ''] = matched(content, /^(.{19})(?:\.(\d{1,9}))?Z$/);
     const ms = Date.parse(`${second}Z`);
     // February 30 would be taken for a day in March.
-    if (Number.isNaN(ms) || toSecond(ms) !== second) throw new Misfit();
+    if (Number.isNaN(ms) || toSecond(ms) !== second) throw new EncodeError();
     const ns = BigInt(ms / 1000) * NS_PER_SECOND + BigInt(fraction.padEnd(9, '0'));
     const unit = NS_PER_SECOND / unitsPerSecond(before);
-    if (ns % unit !== 0n) throw new Misfit(second.length);
+    if (ns % unit !== 0n) throw new EncodeError(second.length);
     return bigEndian(ns / unit, 8);
   },
 };
@@ -77,7 +77,7 @@ export const strings: Format = {
   detect: once((value: Buffer) => (textOf(value) === null ? 'possible' : null)),
   decode(value) {
     const parts = value.toString('latin1').match(/[ -~]{4}[ -~]*/g);
-    if (!parts) throw new Misfit();
+    if (!parts) throw new EncodeError();
     return Buffer.from(parts.join('\n'));
   },
 };

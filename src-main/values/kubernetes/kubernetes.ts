@@ -1,4 +1,4 @@
-import { type Format, Misfit } from '../format/format';
+import { type Format, EncodeError } from '../format/format';
 import { rawText } from '../protobuf/raw';
 import { bodyAt, recordOf, recordsOf, spliced, split, type WireRecord } from '../protobuf/wire';
 import { readMessage } from './read';
@@ -65,7 +65,7 @@ export const kubernetes = {
       return patched(envelopeOf(before), tree);
     } catch (error) {
       throw error instanceof WrongField
-        ? new Misfit(placeOf(error.path), error.message, error.expected)
+        ? new EncodeError(placeOf(error.path), error.message, error.expected)
         : error;
     }
   },

@@ -25,7 +25,7 @@ export function entryOf({ body }: WireRecord): [string, Buffer] {
   return [bodyAt(entry, 1).toString(), bodyAt(entry, 2)];
 }
 
-/** Of a field that is stored several times, messages are merged and the last scalar counts. */
+/** When a field is stored several times, messages are merged and the last scalar counts. */
 export function singleBody({ type, number }: Field, records: readonly WireRecord[]): Buffer {
   return records.length < 2 || type in scalars
     ? bodyAt(records, number)

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
-import { Misfit, TooLarge } from '../format/format';
+import { EncodeError, TooLarge } from '../format/format';
 import { fromJson, toJson, treeOf } from './tree';
 import { fromYaml, toYaml } from './yaml';
 
@@ -43,7 +43,7 @@ it('scalars mean what they mean to kubectl', () => {
 it.each(['a: 1\na: 2', 'a: 1\n---\nb: 2', 'a: &a [*a]', 'a: !other 1', 'a: .inf', 'a: [.nan]'])(
   '%j is refused',
   (yaml) => {
-    expect(() => fromYaml(yaml)).toThrow(Misfit);
+    expect(() => fromYaml(yaml)).toThrow(EncodeError);
   },
 );
 

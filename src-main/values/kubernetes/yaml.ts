@@ -1,6 +1,6 @@
 import { type Document, isMap, isNode, isScalar, isSeq, parseDocument, type Tags, visit } from 'yaml';
 import { errorText } from '../../base/failure';
-import { checkSize, Misfit } from '../format/format';
+import { checkSize, EncodeError } from '../format/format';
 import { checkUniqueKeys } from '../format/unique-keys';
 import { checkYamlLevels } from '../format/yaml-levels';
 import { type Mapping, sortedEntries, type Tree, treeOf } from './tree';
@@ -87,12 +87,12 @@ function kubectlTags(tags: Tags): Tags {
 function checkFinite(document: Document): void {
   visit(document, {
     Scalar(_, { value, range }) {
-      if (typeof value === 'number' && !Number.isFinite(value)) throw new Misfit(range?.[0]);
+      if (typeof value === 'number' && !Number.isFinite(value)) throw new EncodeError(range?.[0]);
     },
   });
 }
 
-/** Parses YAML as kubectl does. `placeOf` finds a path in the text, or as much of it as exists. Throws `Misfit`. */
+/** Parses YAML as kubectl does. `placeOf` finds a path in the text, or as much of it as exists. Throws `EncodeError`. */
 export function fromYaml(text: string): { readonly tree: Tree; readonly placeOf: (path: Path) => number } {
   checkYamlLevels(text);
   const document = parseDocument(text, {
@@ -104,7 +104,7 @@ export function fromYaml(text: string): { readonly tree: Tree; readonly placeOf:
     prettyErrors: false,
   });
   const [problem] = [...document.errors, ...document.warnings];
-  if (problem) throw new Misfit(problem.pos[0], problem.message);
+  if (problem) throw new EncodeError(problem.pos[0], problem.message);
   checkUniqueKeys(document);
   checkFinite(document);
 
@@ -120,6 +120,6 @@ export function fromYaml(text: string): { readonly tree: Tree; readonly placeOf:
   try {
     return { tree: treeOf(document.toJS()), placeOf };
   } catch (error) {
-    throw new Misfit(null, errorText(error) || null);
+    throw new EncodeError(null, errorText(error) || null);
   }
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Checked, CheckedLanguage } from '@shared/contract/values';
 import { parse as parseToml, TomlError } from 'smol-toml';
 import { type Document, parseAllDocuments, visit } from 'yaml';
-import { Misfit, mistakeOf } from '../format/format';
+import { EncodeError, mistakeOf } from '../format/format';
 import { checkUniqueKeys } from '../format/unique-keys';
 import { checkYamlLevels } from '../format/yaml-levels';
 import { formatXml } from './xml';
@@ -35,7 +35,7 @@ function formatYaml(text: string): string {
   checkYamlLevels(text);
   const documents = yamlIn(text);
   const [error] = documents.flatMap(({ errors }) => errors);
-  if (error) throw new Misfit(error.pos[0], error.message);
+  if (error) throw new EncodeError(error.pos[0], error.message);
   documents.forEach(checkUniqueKeys);
   const options = { lineWidth: 0, flowCollectionPadding: false, doubleQuotedAsJSON: true };
   const written = documents.map((document) => document.toString(options)).join('');
@@ -65,13 +65,13 @@ function tomlData(text: string): unknown {
   } catch (error) {
     if (!(error instanceof TomlError)) throw error;
     const before = text.split('\n', error.line - 1).reduce((sum, line) => sum + line.length + 1, 0);
-    throw new Misfit(before + error.column - 1, /: (.*)/.exec(error.message)?.[1]);
+    throw new EncodeError(before + error.column - 1, /: (.*)/.exec(error.message)?.[1]);
   }
 }
 
 /** Java's properties. Only a broken `\u` makes them invalid. */
 function formatProperties(text: string): string {
   for (const { 0: found, index } of text.matchAll(/^[ \t]*[#!].*|\\u[\da-fA-F]{4}|\\[^]/gm))
-    if (found === '\\u') throw new Misfit(index, text.slice(index, index + 6));
+    if (found === '\\u') throw new EncodeError(index, text.slice(index, index + 6));
   return text.replace(/(?<!\\\r?\n)^[ \t]*([\w.-]+)[ \t]*=[ \t]*/gm, '$1=');
 }

@@ -3,7 +3,7 @@ import { FieldDescriptorProto_Type, FileDescriptorSetSchema } from '@bufbuild/pr
 import fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { expect, it } from 'vitest';
-import { Misfit, TooLarge } from '../format/format';
+import { EncodeError, TooLarge } from '../format/format';
 import { compile } from '../schemas/compile';
 import { message } from './message';
 
@@ -90,7 +90,7 @@ it.each([
   ['{"state": "OLD"}', 'OLD'],
   ['{,', 'position 1'],
 ])('%s is refused', (json, named) => {
-  expect(() => saved(json)).toThrow(Misfit);
+  expect(() => saved(json)).toThrow(EncodeError);
   expect(() => saved(json)).toThrow(named);
 });
 
@@ -114,7 +114,7 @@ it.each([
     }`,
     'M',
   );
-  expect(() => strict.saved(`{${wrong}}`)).toThrow(Misfit);
+  expect(() => strict.saved(`{${wrong}}`)).toThrow(EncodeError);
   expect(() => strict.saved(`{${right}}`)).not.toThrow();
 });
 

@@ -10,7 +10,7 @@ import {
 import { isReflectMessage, reflect, type ReflectMessage } from '@bufbuild/protobuf/reflect';
 import { EmptySchema } from '@bufbuild/protobuf/wkt';
 import { errorText } from '../../base/failure';
-import { checkSize, type Format, Misfit } from '../format/format';
+import { checkSize, type Format, EncodeError } from '../format/format';
 import { type BoundType, boundType, CARRIER } from './bound-type';
 import { checkStrictly } from './strict';
 import { byNumber, joined, recordOf, recordsOf, spliced, split, type WireRecord } from './wire';
@@ -37,16 +37,16 @@ function jsonOf(value: Buffer, { type, registry }: BoundType): string {
   });
   const json = toJson(type, read, { registry });
   // Each item repeats its names and its indentation. A text of a gigabyte aborts V8, which ends all threads.
-  checkSize(leastLength(json, 0));
+  checkSize(minLength(json, 0));
   return JSON.stringify(json, null, INDENT);
 }
 
 /** The characters of indented JSON, without its punctuation and escapes. */
-function leastLength(json: JsonValue, depth: number): number {
+function minLength(json: JsonValue, depth: number): number {
   let length = depth * INDENT;
   if (typeof json !== 'object' || json === null) return length + String(json).length;
-  if (Array.isArray(json)) for (const item of json) length += leastLength(item, depth + 1);
-  else for (const [name, item] of Object.entries(json)) length += name.length + leastLength(item, depth + 1);
+  if (Array.isArray(json)) for (const item of json) length += minLength(item, depth + 1);
+  else for (const [name, item] of Object.entries(json)) length += name.length + minLength(item, depth + 1);
   return length;
 }
 
@@ -72,7 +72,7 @@ function bytesOf(json: string, { type, registry }: BoundType): Buffer {
   } catch (error) {
     const detail = errorText(error).slice(0, 300);
     const at = error instanceof SyntaxError ? /position (\d+)/.exec(detail)?.[1] : undefined;
-    throw new Misfit(at === undefined ? null : Number(at), detail);
+    throw new EncodeError(at === undefined ? null : Number(at), detail);
   }
 }
 

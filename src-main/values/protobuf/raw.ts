@@ -65,13 +65,13 @@ export function rawText(message: readonly WireRecord[]): string {
 }
 
 /** A longer text is not offered as a message. One that repeats a few letters can parse as one, at a second for each MB. Bytes. */
-const LONGEST_TEXT = 16 * 1024;
+const MAX_TEXT_LENGTH = 16 * 1024;
 
 /** Protobuf without a schema. It is only read, because the bytes do not tell a string from a message. */
 export const protobuf = {
   language: 'text',
   detect(value) {
-    if (value.length > LONGEST_TEXT && isText(value)) return null;
+    if (value.length > MAX_TEXT_LENGTH && isText(value)) return null;
     const records = recordsOf(value);
     if (!records?.length) return null;
     return !isText(value) && evidence(records, 0) >= LIKELY_BITS ? 'likely' : 'possible';

@@ -1,7 +1,7 @@
 import { type DescField, type DescMessage, type JsonValue, ScalarType } from '@bufbuild/protobuf';
 import { isWrapperDesc } from '@bufbuild/protobuf/wkt';
 import { isRealTime } from '../format/calendar';
-import { Misfit } from '../format/format';
+import { EncodeError } from '../format/format';
 import { type BoundType, CARRIER } from './bound-type';
 
 /** How a type is written in a string of JSON. */
@@ -31,7 +31,7 @@ function notationOf({ message, scalar }: Pick<DescField, 'message' | 'scalar'>):
 }
 
 /**
- * Throws `Misfit` for JSON that the library accepts, but would store as something else: it skips blanks in base64, takes
+ * Throws `EncodeError` for JSON that the library accepts, but would store as something else: it skips blanks in base64, takes
  * February 30, and packs an `Any` before its unknown fields are put back.
  */
 export function checkStrictly(text: string, { type, registry }: BoundType): void {
@@ -44,7 +44,7 @@ export function checkStrictly(text: string, { type, registry }: BoundType): void
   ): void {
     const notation = notationOf(of);
     if (typeof json === 'string' && notation?.fits(json) === false)
-      throw new Misfit(placeOf(json), of.jsonName, notation.name);
+      throw new EncodeError(placeOf(json), of.jsonName, notation.name);
     if (!of.message || typeof json !== 'object' || json === null || Array.isArray(json)) return;
     if (of.message.typeName === 'google.protobuf.Any') {
       const url = json['@type'];
@@ -58,7 +58,7 @@ export function checkStrictly(text: string, { type, registry }: BoundType): void
       const name = [field.jsonName, field.name].find((each) => Object.hasOwn(json, each));
       const value = name === undefined ? null : (json[name] ?? null);
       if (value === null) continue;
-      if (isPacked && field.number === CARRIER) throw new Misfit(placeOf(value), field.jsonName, null);
+      if (isPacked && field.number === CARRIER) throw new EncodeError(placeOf(value), field.jsonName, null);
       const isMany = field.fieldKind === 'list' || field.fieldKind === 'map';
       const items = isMany && typeof value === 'object' ? Object.values(value) : [value];
       for (const item of items) check(item, field, isPacked);

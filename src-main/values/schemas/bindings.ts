@@ -6,7 +6,7 @@ import type { Binding, BindingsState, BoundKeys } from '@shared/contract/schemas
 import * as v from 'valibot';
 import { Failure } from '../../base/failure';
 import { FileFormat } from '../../base/files/file-format';
-import { KeptFile } from '../../base/files/kept-file';
+import { StoredFile } from '../../base/files/stored-file';
 import { type Live, LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
 import type { BoundMessage } from '../format/format';
@@ -65,7 +65,7 @@ function storedOf(entries: readonly Entry[]): Stored {
 
 /** Which keys of which connection have which protobuf message. Each change is on disk before it returns. */
 export class Bindings {
-  readonly #file: KeptFile<Stored>;
+  readonly #file: StoredFile<Stored>;
   readonly #entries: LiveValue<readonly Entry[]>;
   readonly #isThere: (connection: ConnectionRef) => boolean;
   /** A connection that is missing from the start is not deleted: its record may be unreadable for now. */
@@ -73,7 +73,7 @@ export class Bindings {
 
   constructor(dataFolder: string, isThere: (connection: ConnectionRef) => boolean, log: Log) {
     const path = join(dataFolder, 'schemas.json');
-    this.#file = new KeptFile({ path, format: FileFormat.first(stored), what: 'schemas', log });
+    this.#file = new StoredFile({ path, format: FileFormat.first(stored), what: 'schemas', log });
     this.#entries = new LiveValue<readonly Entry[]>(this.#file.content ? entriesOf(this.#file.content) : []);
     this.#isThere = isThere;
     this.retain();

@@ -40,9 +40,9 @@ function typesOfFields({ field, nestedType }: DescriptorProto): string[] {
 
 /** The length of the longest full name within a scope of that length. */
 function longestIn(messages: readonly DescriptorProto[], scope: number): number {
-  return messages.reduce((most, { name, nestedType }) => {
+  return messages.reduce((max, { name, nestedType }) => {
     const own = scope + (scope > 0 ? 1 : 0) + name.length;
-    return Math.max(most, longestIn(nestedType, own));
+    return Math.max(max, longestIn(nestedType, own));
   }, scope);
 }
 

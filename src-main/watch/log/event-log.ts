@@ -165,7 +165,7 @@ export class EventLog {
   #added(entries: number, bytes: number): void {
     this.#bytes += bytes;
     this.#receivedBytes += bytes;
-    this.#readers.tell(this.#end - entries, bytes + entries * PLACE_BYTES);
+    this.#readers.emit(this.#end - entries, bytes + entries * PLACE_BYTES);
     this.#bound();
     this.#changed();
   }
@@ -216,7 +216,7 @@ export class EventLog {
   }
 
   #changed(): void {
-    this.#listeners.tell();
+    this.#listeners.emit();
   }
 }
 

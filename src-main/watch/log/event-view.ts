@@ -3,7 +3,7 @@ import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import type { ListSource } from '../../base/list';
 import type { Entry, EventLog } from './event-log';
-import { FloodPace } from './flood-pace';
+import { ChangeThrottle } from './change-throttle';
 import { type Matcher, matcherOf } from './matcher';
 import { rowOf } from './rows';
 
@@ -37,7 +37,7 @@ export class EventView implements ListSource<WatchRow> {
   #slice: NodeJS.Immediate | null = null;
   /** Length, `dropped` and the last hit as last reported; every change alters at least one of them. */
   #told = '';
-  readonly #pace = new FloodPace(() => this.#listeners.tell());
+  readonly #pace = new ChangeThrottle(() => this.#listeners.emit());
 
   constructor(log: EventLog, { grouped = false, between, ...filter }: Omit<WatchQuery, 'watch'>) {
     this.#log = log;

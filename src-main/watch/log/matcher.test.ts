@@ -7,7 +7,7 @@ import { scaled } from '../../../test/support/matrix';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
 import { EventLog } from './event-log';
 import { EventView } from './event-view';
-import { fieldOf } from '../../base/json-field';
+import { fieldOf } from '../../base/search/json-field';
 import { matcherOf } from './matcher';
 import { patternOf } from './pattern';
 

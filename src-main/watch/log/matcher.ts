@@ -4,7 +4,7 @@ import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-
 import { signedLeaseId } from '@shared/lease-id';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
-import { fieldOf } from '../../base/json-field';
+import { fieldOf } from '../../base/search/json-field';
 import { caselessNeedle, exactNeedle } from '../../base/search/needle';
 import { bytesOf, containing, patternOf } from './pattern';
 

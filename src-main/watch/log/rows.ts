@@ -2,7 +2,7 @@ import { MAX_PATH } from '@shared/contract/keys';
 import { type CutBytes, ROW_BYTES, type WatchEvent, type WatchRow } from '@shared/contract/watch';
 import { type KeyChangeKind, keyChanges } from '@shared/contract/watch-rules';
 import { Failure } from '../../base/failure';
-import { shownValue } from '../../base/large-parts';
+import { valueForWindow } from '../../base/bytes/truncate';
 import { hexId } from '../../etcd/ids';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
@@ -38,14 +38,14 @@ export function eventOf(seq: number, { chunk, index, marker }: Entry): WatchEven
     revision: chunk.revision(index).toString(),
     change,
     key: copy(key),
-    value: change === 'deleted' ? null : shownValue(chunk.value(index)),
+    value: change === 'deleted' ? null : valueForWindow(chunk.value(index)),
     createRevision: known(chunk.createRevision(index)),
     version: known(chunk.version(index)),
     lease: leaseText(chunk.lease(index)),
     previous:
       previousRevision === null
         ? null
-        : { value: shownValue(chunk.previous(index)), revision: previousRevision.toString() },
+        : { value: valueForWindow(chunk.previous(index)), revision: previousRevision.toString() },
   };
 }
 

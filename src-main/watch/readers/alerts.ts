@@ -3,7 +3,7 @@ import type { WatchMarker } from '@shared/contract/watch';
 import { type AlertInfo, type AlertRule, MAX_ALERTS } from '@shared/contract/watch-rules';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
-import { Breather } from '../../base/pace/slices';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import type { Entry } from '../log/event-log';
 import { type Matcher, matcherOf } from '../log/matcher';
 import { changeAt } from '../log/rows';
@@ -90,13 +90,13 @@ export class Alerts implements Disposable {
   }
 
   async #check(backlog: Backlog): Promise<void> {
-    const breather = new Breather();
+    const yielder = new EventLoopYielder();
     for await (const entries of backlog) {
       for (const entry of entries) {
         if (entry.marker && GAPS.has(entry.marker.kind)) this.#noteGap();
         for (const alert of this.#alerts.values()) {
           if (!entry.marker && alert.matches?.(entry) !== false) this.#matched(alert, entry);
-          if (breather.isDue) await breather.breathe();
+          if (yielder.isDue) await yielder.yieldNow();
         }
       }
     }

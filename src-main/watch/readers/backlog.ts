@@ -9,7 +9,7 @@ export interface Followed {
 }
 
 /** Bytes that may wait for one reader. */
-const MOST_WAITING = 16 * 2 ** 20;
+const MAX_WAITING = 16 * 2 ** 20;
 
 /**
  * The new entries of a log, for a reader that must see each one and may be slow. They stay here even when the log drops
@@ -26,7 +26,7 @@ export class Backlog implements AsyncIterable<Iterable<Entry>>, Disposable {
     this.#subscription = watch.log.onAdded((span, bytes) => {
       this.#spans.push(span);
       this.#bytes += bytes;
-      if (this.#bytes > MOST_WAITING) this.#hold ??= watch.holdBack();
+      if (this.#bytes > MAX_WAITING) this.#hold ??= watch.holdBack();
       this.#wake();
     });
   }

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { asBuffer } from '../../base/memory/buffer';
+import { asBuffer } from '../../base/bytes/buffer';
 import { hexId } from '../../etcd/ids';
 import type { Entry } from '../log/event-log';
 import { changeAt } from '../log/rows';

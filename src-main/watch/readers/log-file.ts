@@ -5,7 +5,7 @@ import { errorText, Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { freeBytes } from '../../base/files/free-space';
 import type { Disposable } from '../../base/lifecycle';
-import { Breather } from '../../base/pace/slices';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import type { Entry } from '../log/event-log';
 import { type Matcher, matcherOf } from '../log/matcher';
 import { Backlog, type Followed } from './backlog';
@@ -90,26 +90,26 @@ export class LogFile implements Disposable {
   }
 
   async #write(entries: Iterable<Entry>): Promise<void> {
-    const breather = new Breather();
+    const yielder = new EventLoopYielder();
     let [text, events] = ['', 0];
     const flush = async () => {
       await this.#append(text, events);
       [text, events] = ['', 0];
-      await breather.breathe();
+      await yielder.yieldNow();
     };
     for (const entry of entries) {
-      if (breather.isDue) await flush();
+      if (yielder.isDue) await flush();
       if (this.#matches?.(entry) === false) continue;
       for (const piece of jsonLine(entry)) {
         text += piece;
-        if (breather.isDue && !piece.endsWith('\n')) await flush();
+        if (yielder.isDue && !piece.endsWith('\n')) await flush();
       }
       if (!entry.marker) events++;
     }
     await this.#append(text, events);
   }
 
-  /** `text` ends the lines of so many events, and may end in the middle of another. */
+  /** `text` ends the lines of this many events, and may end in the middle of another. */
   async #append(text: string, events: number): Promise<void> {
     this.#cut.signal.throwIfAborted();
     if (text === '') return;

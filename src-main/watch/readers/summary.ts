@@ -1,6 +1,6 @@
 import { BUSIEST_KEYS, type EventFilter, type WatchSummary } from '@shared/contract/watch';
 import { pause } from '../../base/live';
-import { Breather, eachInSlices } from '../../base/pace/slices';
+import { EventLoopYielder, eachInSlices } from '../../base/scheduling/slices';
 import { place } from '../log/event-chunk';
 import type { Entry, EventLog } from '../log/event-log';
 import { type Matcher, matcherOf } from '../log/matcher';
@@ -39,9 +39,9 @@ export async function* summaries(
 
 async function countKeys(entries: Iterable<Entry>, matches: Matcher | null, signal?: AbortSignal) {
   const tallies = new Map<string, Tally>();
-  const breather = new Breather();
+  const yielder = new EventLoopYielder();
   for (const entry of entries) {
-    if (breather.isDue) await breather.breathe(signal);
+    if (yielder.isDue) await yielder.yieldNow(signal);
     if (entry.marker || matches?.(entry) === false) continue;
     const name = entry.chunk.key(entry.index).toString('latin1');
     const tally = tallies.get(name) ?? { entry, changes: 0, deletions: 0 };

@@ -94,7 +94,7 @@ function show(connection: RemoteConnection | null, signsIn = false) {
 }
 
 describe('the dialog of a connection', () => {
-  it('keeps the round trip in sight while it is typed, and says when it is wrong', async () => {
+  it('keeps the round trip in view while it is typed, and says when it is wrong', async () => {
     const { field, button, alerts } = show({ ...staging, roundTripMs: 5000 });
     await field('Slowest round trip').setValue('2000');
     expect(button('Advanced')?.attributes('aria-expanded')).toBe('true');

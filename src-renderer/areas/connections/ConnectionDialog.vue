@@ -37,7 +37,7 @@ import {
   type FormField,
 } from './form';
 import type { PastedConnection } from './pasted/pasted';
-import { useTaken } from './pasted/taken';
+import { usePasteImport } from './pasted/paste-import';
 import { unreadText } from './unread';
 import { useRemotes } from '../../connection/remotes';
 
@@ -58,7 +58,7 @@ const remotes = useRemotes();
 const current = useConnection();
 const test = useConnectionTest();
 const formId = useId();
-const taken = useTaken(takeOver);
+const taken = usePasteImport(takeOver);
 
 const kept = useTypedConnections();
 const keptAs = connection?.id ?? local?.id ?? '';

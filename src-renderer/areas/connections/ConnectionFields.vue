@@ -24,7 +24,7 @@ import {
 } from './form';
 import { listedEndpoints } from './pasted/listed';
 import { type Pasted, readPasted } from './pasted/pasted';
-import type { TakenLine } from './pasted/taken';
+import type { ImportNote } from './pasted/paste-import';
 import TlsFields from './TlsFields.vue';
 
 /** The fields of a connection. Slot `reports`: the test result of each endpoint, below the endpoints. */
@@ -35,7 +35,7 @@ const { form, first, errors, secretsKept, defaultName, taken } = defineProps<{
   /** The name of a connection whose name is empty; null while it is not known. */
   defaultName: string | null;
   /** What was taken from a paste or a drop. */
-  taken: readonly TakenLine[];
+  taken: readonly ImportNote[];
   errors: Readonly<Partial<Record<FormField, string>>>;
   /** Whether passwords are kept after the engine ends. */
   secretsKept: boolean;
@@ -186,8 +186,8 @@ const passwordHint = computed(() => {
         >
           <UiNumberInput
             v-bind="field"
-            :min="ROUND_TRIP_MS.least"
-            :max="ROUND_TRIP_MS.most"
+            :min="ROUND_TRIP_MS.min"
+            :max="ROUND_TRIP_MS.max"
             :step="500"
             suffix="ms"
             :model-value="form.roundTripMs"

@@ -2,7 +2,7 @@
 import type { RemoteConnection } from '@shared/contract/connections';
 import { type MembersState, mixedEndpoints } from '@shared/contract/members';
 import { computed } from 'vue';
-import { useUnderWay } from '../../actions/under-way';
+import { usePendingActions } from '../../actions/pending-actions';
 import { useRemotes } from '../../connection/remotes';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
@@ -14,7 +14,7 @@ import { figureText } from '../../members/figures';
 /** Shown when the endpoints of a connection lead to different clusters: which they are, so that the user chooses one. */
 const { connection, state } = defineProps<{ connection: RemoteConnection; state: MembersState }>();
 const remotes = useRemotes();
-const { busy, run } = useUnderWay();
+const { busy, run } = usePendingActions();
 
 const mixed = computed(() => mixedEndpoints(state.clusters ?? []));
 /** Those that can be chosen. */

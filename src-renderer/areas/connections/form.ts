@@ -117,7 +117,7 @@ export function leadElsewhere({ keptFor, endpoints }: ConnectionForm, pasted: re
   return keptFor !== '' && pasted.some((each) => !known.has(urlOf(each, 'http')));
 }
 
-/** What keeps the form from being submitted, by field. An empty name is none of it. A test ignores the name. */
+/** What keeps the form from being submitted, by field. An empty name is allowed. A test ignores the name. */
 export function problemsOf(form: ConnectionForm): FormProblems {
   const problems: Partial<Record<FormField, Words>> = {};
   if (form.name.trim() !== '' && !v.is(connectionName, form.name))
@@ -135,8 +135,8 @@ export function problemsOf(form: ConnectionForm): FormProblems {
   if (certificate !== null && key === null) problems.key = { key: 'connections.form.keyMissing', named: {} };
   if (key !== null && certificate === null)
     problems.certificate = { key: 'connections.form.certificateMissing', named: {} };
-  if (!isWhole(form.roundTripMs, ROUND_TRIP_MS.least, ROUND_TRIP_MS.most)) {
-    const named = { min: formatNumber(ROUND_TRIP_MS.least), max: formatNumber(ROUND_TRIP_MS.most) };
+  if (!isWhole(form.roundTripMs, ROUND_TRIP_MS.min, ROUND_TRIP_MS.max)) {
+    const named = { min: formatNumber(ROUND_TRIP_MS.min), max: formatNumber(ROUND_TRIP_MS.max) };
     problems.roundTripMs = { key: 'connections.form.roundTripInvalid', named };
   }
   return problems;

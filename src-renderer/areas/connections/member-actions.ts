@@ -5,7 +5,7 @@ import { useMembers } from '../../members/members';
 import type { RemoteMember } from '../../members/remote-members';
 import { copyAnnounced } from '../../words/announce';
 
-/** The actions on a remote member; none on its process, which is not ours. */
+/** The actions on a remote member. None of them controls its process. */
 export function useMemberActions(): Actions<RemoteMember> {
   const members = useMembers();
 

@@ -12,7 +12,7 @@ import { leaderOf } from '../../members/nodes';
 import { isOutOfReach, viewRemoteMembers } from '../../members/remote-members';
 import { formatNumber } from '../../words/format';
 import { useMemberFacts } from './facts';
-import RemoteAccount from './RemoteAccount.vue';
+import RemoteExplanation from './RemoteExplanation.vue';
 import RemoteButtons from './RemoteButtons.vue';
 import { useConnectionActions } from './connection-actions';
 import { useMemberActions } from './member-actions';
@@ -128,5 +128,5 @@ export const remoteKind: ClusterKind = {
     return (connection) => (connection.kind === 'remote' ? actions.menu(connection.remote) : []);
   },
   headerEnd: RemoteButtons,
-  account: RemoteAccount,
+  explanation: RemoteExplanation,
 };

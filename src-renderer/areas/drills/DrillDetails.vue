@@ -4,10 +4,10 @@ import {
   type DrillProblem,
   type DrillReading,
   type ListedDrill,
-  LONGEST_DRILL,
+  MAX_DRILL_LENGTH,
 } from '@shared/contract/drills';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { useUnderWay } from '../../actions/under-way';
+import { usePendingActions } from '../../actions/pending-actions';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useEtcdOptions } from '../../toolchain/etcd-options';
@@ -30,7 +30,7 @@ import { useDrills } from './store';
 const { drill } = defineProps<{ drill: ListedDrill }>();
 const drills = useDrills();
 const toolchain = useToolchain();
-const { run } = useUnderWay();
+const { run } = usePendingActions();
 
 const draft = computed(() => drills.drafts.get(drill.id));
 const yaml = computed({
@@ -44,14 +44,14 @@ const yaml = computed({
 const tooLong: DrillProblem = {
   kind: 'length',
   field: 'YAML',
-  detail: `<=${LONGEST_DRILL}`,
+  detail: `<=${MAX_DRILL_LENGTH}`,
   from: 0,
   to: 0,
   line: 1,
 };
 /** Null while the engine does not answer, which the window says. */
 const read = async (text: string): Promise<DrillReading | null> =>
-  text.length > LONGEST_DRILL
+  text.length > MAX_DRILL_LENGTH
     ? { script: null, problems: [tooLong] }
     : engine.drills.read({ yaml: text }).catch(() => null);
 const reading = shallowRef<DrillReading | null>(null);

@@ -13,8 +13,8 @@ const { notes, awaits } = defineProps<{
   awaits?: Expectation | null | undefined;
 }>();
 
-/** Of a step that repeats, the latest are shown; its report has all. */
-const MOST = 16;
+/** A step that repeats shows only its latest notes; the report has all of them. */
+const MAX_NOTES = 16;
 const plain = { icon: Dot, tone: 'text-ink-muted' };
 
 function lineOf(note: DrillNote) {
@@ -38,7 +38,7 @@ function lineOf(note: DrillNote) {
   };
 }
 const lines = computed(() => [
-  ...notes.slice(-MOST).map(lineOf),
+  ...notes.slice(-MAX_NOTES).map(lineOf),
   ...(awaits
     ? [{ ...plain, icon: Hourglass, text: t('drills.awaits', { what: t(`drills.expected.${awaits}`) }) }]
     : []),

@@ -1,7 +1,7 @@
 import type { DrillOrder, ReportFormat } from '@shared/contract/drills';
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, watch } from 'vue';
-import { useUnderWay } from '../../actions/under-way';
+import { usePendingActions } from '../../actions/pending-actions';
 import { useConnection } from '../../connection/current';
 import { startPresenting } from '../../navigation/presenting';
 import { engine } from '../../rpc/engine';
@@ -18,7 +18,7 @@ interface Draft {
 /** The drill that runs, and what the window keeps of the others while it shows something else. */
 export const useDrills = defineStore('drills', () => {
   const connection = useConnection();
-  const { run: act, busy } = useUnderWay();
+  const { run: act, busy } = usePendingActions();
   const feed = useLive((signal) => engine.drills.watch({}, { signal }));
   const run = computed(() => feed.state.value?.run ?? null);
   const drafts = reactive(new Map<string, Draft>());

@@ -11,13 +11,13 @@ import { formatClock, formatNumber } from '../../words/format';
 import { type CommandColumn, resultWords } from './columns';
 
 /** A command in one row, cut off where it does not fit. Undefined while it loads. */
-const { row, columns, active, hindrance, movedNote } = defineProps<{
+const { row, columns, active, disabledReason, movedNote } = defineProps<{
   row: CommandRow | undefined;
   columns: readonly CommandColumn[];
   /** Whether to show its buttons without the pointer on it. */
   active: boolean;
   /** Why it cannot be typed into a terminal; null when it can. */
-  hindrance: string | null;
+  disabledReason: string | null;
   /** Set when its connection has other endpoints now. */
   movedNote: string | null;
 }>();
@@ -59,8 +59,8 @@ const result = computed(() => (row ? resultWords(row) : ''));
           <span v-if="row.length > row.start.length" class="shrink-0 text-xs text-ink-faint"
             >… {{ t('etcdctl.cut', { n: formatNumber(row.length) }) }}</span
           >
-          <UiBadge v-if="row.hindrance" :data-hint="t(`etcdctl.hindrance.${row.hindrance}`)" tone="warn">{{
-            t(row.hindrance === 'keptNewer' ? 'etcdctl.deletesMore' : 'etcdctl.notRunnable')
+          <UiBadge v-if="row.caveat" :data-hint="t(`etcdctl.caveat.${row.caveat}`)" tone="warn">{{
+            t(row.caveat === 'keptNewer' ? 'etcdctl.deletesMore' : 'etcdctl.notRunnable')
           }}</UiBadge>
           <UiBadge v-if="movedNote" :data-hint="movedNote" tone="warn">{{
             t('etcdctl.oldEndpoints')
@@ -71,11 +71,11 @@ const result = computed(() => (row ? resultWords(row) : ''));
           >
             <UiIconButton size="sm" :icon="Copy" :label="t('etcdctl.copy')" @click.stop="emit('copy')" />
             <UiIconButton
-              v-if="row.hindrance === null"
+              v-if="row.caveat === null"
               size="sm"
               :icon="SquareTerminal"
-              :disabled="hindrance !== null"
-              :label="hindrance ?? t('etcdctl.run')"
+              :disabled="disabledReason !== null"
+              :label="disabledReason ?? t('etcdctl.run')"
               @click.stop="emit('run')"
             />
           </span>

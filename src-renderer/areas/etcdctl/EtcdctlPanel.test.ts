@@ -38,7 +38,7 @@ beforeEach(() => {
   vi.clearAllMocks();
   fakeInfo.value = sampleInfo;
   fakeEngine.etcdctl.line.mockImplementation(({ seq }) => Promise.resolve({ line: `etcdctl put k v${seq}` }));
-  rows.value = [row(0), row(1, { failure: { code: 'KEY_EMPTY', data: {} } }), row(2, { hindrance: 'nul' })];
+  rows.value = [row(0), row(1, { failure: { code: 'KEY_EMPTY', data: {} } }), row(2, { caveat: 'nul' })];
 });
 
 function row(seq: number, more: Partial<CommandRow> = {}): CommandRow {
@@ -51,7 +51,7 @@ function row(seq: number, more: Partial<CommandRow> = {}): CommandRow {
     area: 'keys',
     start,
     length: start.length,
-    hindrance: null,
+    caveat: null,
     failure: null,
     ...more,
   };
@@ -123,7 +123,7 @@ describe('the command log', () => {
   });
 
   it('marks a line that deletes more than Quorate did, and does not type it', async () => {
-    rows.value = [row(0, { hindrance: 'keptNewer' })];
+    rows.value = [row(0, { caveat: 'keptNewer' })];
     const { lines } = await show();
     expect(lines()[0]?.text()).toContain('deletes newer keys too');
     await lines()[0]?.trigger('dblclick');
@@ -143,7 +143,7 @@ describe('the command log', () => {
   });
 
   it('Enter and a double click type only what the button would, and otherwise say why', async () => {
-    rows.value = [row(0, { hindrance: 'nul' }), row(1, { length: 20_000 }), row(2)];
+    rows.value = [row(0, { caveat: 'nul' }), row(1, { length: 20_000 }), row(2)];
     const { lines } = await show();
     const choose = async (at: number) => {
       await lines()[at]?.trigger('dblclick');

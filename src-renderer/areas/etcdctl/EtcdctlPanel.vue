@@ -19,7 +19,7 @@ import { useCommand } from './use-command';
 /** What was done in the windows, each as the etcdctl command that does the same. */
 const connection = useConnection();
 const filter = useCommandFilter();
-const { copy, hindrance, movedNote, typeInTerminal } = useCommand();
+const { copy, disabledReason, movedNote, typeInTerminal } = useCommand();
 
 const query = computed<CommandQuery>(() => ({
   connection: filter.allConnections ? null : connection.ref,
@@ -69,7 +69,7 @@ function typeRow(index: number): void {
             :row="row"
             :columns="shown"
             :active="isActive"
-            :hindrance="row ? hindrance(row) : null"
+            :disabled-reason="row ? disabledReason(row) : null"
             :moved-note="row ? movedNote(row) : null"
             @copy="row && copy(row)"
             @run="row && typeInTerminal(row)"

@@ -40,9 +40,9 @@ export function useCommand() {
   }
 
   /** Why it cannot be typed into a terminal, in words; null when it can. */
-  function hindrance(row: CommandRow): string | null {
+  function disabledReason(row: CommandRow): string | null {
     if (engineInfo.value?.terminal !== true) return t('etcdctl.noTerminal');
-    if (row.hindrance) return t(`etcdctl.hindrance.${row.hindrance}`);
+    if (row.caveat) return t(`etcdctl.caveat.${row.caveat}`);
     // A row counts characters, so a line that passes here may still have too many bytes.
     return row.length > MAX_LINE_BYTES ? t('etcdctl.tooLong') : movedNote(row);
   }
@@ -52,9 +52,9 @@ export function useCommand() {
    * Shows a toast when that fails.
    */
   async function typeInTerminal(row: CommandRow): Promise<void> {
-    const hindered = hindrance(row);
-    if (hindered !== null) {
-      showToast({ tone: 'warn', title: hindered });
+    const reason = disabledReason(row);
+    if (reason !== null) {
+      showToast({ tone: 'warn', title: reason });
       return;
     }
     const line = await lineOf(row);
@@ -63,5 +63,5 @@ export function useCommand() {
     else if (await typeIntoTerminal(row.connection, line)) dock.show('terminal');
   }
 
-  return { copy, hindrance, movedNote, typeInTerminal };
+  return { copy, disabledReason, movedNote, typeInTerminal };
 }

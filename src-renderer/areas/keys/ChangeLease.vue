@@ -23,8 +23,8 @@ import UiFailure from '../../ui/UiFailure.vue';
 import KeyText from '../../values/KeyText.vue';
 import { formatNumber } from '../../words/format';
 import { useLeaseField } from './lease-field';
-import { fieldOfFailure, readLease } from './state/create-form';
-import { guardOf } from './state/drafts';
+import { fieldOfFailure, readLease } from './drafts/create-form';
+import { guardOf } from './drafts/drafts';
 
 /**
  * Attaches a key to another lease, a new one, or none. etcd has no call for that: the key's value is written again, and only if it

@@ -30,8 +30,8 @@ import {
   startOf,
   useCreateForms,
   valueTyped,
-} from './state/create-form';
-import { draftWith, inMode, shownOf } from './state/drafts';
+} from './drafts/create-form';
+import { draftWith, inMode, shownOf } from './drafts/drafts';
 import { useLeaseField } from './lease-field';
 import { engine } from '../../rpc/engine';
 import { isOtherCluster } from '../../rpc/failure';

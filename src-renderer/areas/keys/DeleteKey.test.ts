@@ -5,8 +5,8 @@ import { noteSaved } from '../../connection/saved';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import DeleteKey from './DeleteKey.vue';
-import { typed } from './state/drafts';
-import { useKeys } from './state/store';
+import { typed } from './drafts/drafts';
+import { useKeys } from './view/store';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 fakeLive(fakeEngine.jobs.watch);

@@ -16,11 +16,11 @@ import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { formatBytes, formatNumber } from '../../words/format';
-import { guardOf } from './state/drafts';
+import { guardOf } from './drafts/drafts';
 import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { readAgainAfterOutage } from '../../members/outage';
-import { useKeys } from './state/store';
+import { useKeys } from './view/store';
 
 /** Shows what will be deleted, and deletes it only if it is unchanged. Remounted for each question. */
 const { connection, path } = defineProps<{ connection: ConnectionRef; path: Uint8Array }>();

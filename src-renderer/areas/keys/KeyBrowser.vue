@@ -17,12 +17,12 @@ import StoreNotice from './StoreNotice.vue';
 import BookmarkList from './search/BookmarkList.vue';
 import GoToKey from './search/GoToKey.vue';
 import SearchPane from './search/SearchPane.vue';
-import { kindOfKey } from './state/paths';
-import { useSearches } from './state/search';
+import { kindOfKey } from './view/paths';
+import { useSearches } from './search/queries/search';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
-import { type KeySubject, useKeyActions } from './state/key-actions';
+import { type KeySubject, useKeyActions } from './actions/key-actions';
 import { DEFAULT_WIDTH, useTreeWidth } from './tree/tree-width';
-import type { KeysView, Selection } from './state/view';
+import type { KeysView, Selection } from './view/view';
 
 /** The tree of keys, and beside it the open key or folder. Remounted for each connection. */
 const { connection, view } = defineProps<{ connection: ConnectionRef; view: KeysView }>();
@@ -88,7 +88,8 @@ function subjectOf({ kind, path }: Selection): KeySubject {
 }
 
 /** Why a key cannot be created now; null when it can. */
-const newRefusal = () => actions.hindrance('new', { kind: 'key', path: new Uint8Array(0), exists: false });
+const newRefusal = () =>
+  actions.disabledReason('new', { kind: 'key', path: new Uint8Array(0), exists: false });
 
 registerCommands(() => {
   const group = t('keys.command.group');
@@ -101,7 +102,7 @@ registerCommands(() => {
       group,
       title: title('newKey'),
       shortcut: 'Mod+I',
-      hindrance: newRefusal,
+      disabledReason: newRefusal,
       run: askCreate,
     },
     {
@@ -116,14 +117,14 @@ registerCommands(() => {
       id: 'keys.sample',
       group,
       title: t('keys.empty.sample'),
-      hindrance: newRefusal,
+      disabledReason: newRefusal,
       run: () => void panel.value?.putSample(),
     },
     {
       id: 'keys.keyspaces',
       group,
       title: t('contents.samples.put'),
-      hindrance: () => newRefusal() ?? keyspacesRefusal(connection),
+      disabledReason: () => newRefusal() ?? keyspacesRefusal(connection),
       run: () => void panel.value?.putKeyspaces(),
     },
     {

@@ -10,8 +10,8 @@ import CreateKey from './CreateKey.vue';
 import DeleteFolder from './DeleteFolder.vue';
 import DeleteKey from './DeleteKey.vue';
 import SchemasDialog from './schemas/SchemasDialog.vue';
-import { useKeys } from './state/store';
-import type { KeysView } from './state/view';
+import { useKeys } from './view/store';
+import type { KeysView } from './view/view';
 
 /** The dialogs of the area; the store decides which is open. The dialog for a new key keeps its input. */
 const { connection, view } = defineProps<{ connection: ConnectionRef; view: KeysView }>();

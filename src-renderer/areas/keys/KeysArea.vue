@@ -5,7 +5,7 @@ import FirstConnection from '../../members/FirstConnection.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import { useConnection } from '../../connection/current';
 import KeyBrowser from './KeyBrowser.vue';
-import { useKeys } from './state/store';
+import { useKeys } from './view/store';
 import UnsavedEdits from './unsaved/UnsavedEdits.vue';
 
 /** The keys of the connection that the window shows. */

@@ -14,7 +14,7 @@ const { connection } = defineProps<{ connection: ConnectionRef }>();
 const emit = defineEmits<{ dismissed: [] }>();
 const kind = computed(() => storeKindOf(connection));
 
-/** While keys come and go, the store is looked at again after so long. Milliseconds. */
+/** While keys come and go, the store is looked at again after this long. Milliseconds. */
 const AGAIN_MS = 3000;
 const { state } = useLiveOf(
   () => connection,

@@ -3,7 +3,7 @@ import type { Area } from '../../navigation/area';
 import { renderless } from '../../navigation/renderless';
 import { registerKeyCommands } from './commands';
 import KeysArea from './KeysArea.vue';
-import { useKeys } from './state/store';
+import { useKeys } from './view/store';
 
 export const keysArea: Area = {
   id: 'keys',

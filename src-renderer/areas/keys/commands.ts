@@ -3,7 +3,7 @@ import { registerCommands } from '../../actions/commands';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { openArea } from '../../navigation/shown-area';
-import { useSearches } from './state/search';
+import { useSearches } from './search/queries/search';
 
 /** Registers what can be done with keys from everywhere. */
 export function registerKeyCommands(): void {

@@ -107,7 +107,7 @@ const keepAliveWords = computed(() => {
         <UiButton
           :icon="RotateCw"
           :busy="leases.busy('renew', lease)"
-          :disabled="actions.hindrance('once', subject) !== null"
+          :disabled="actions.disabledReason('once', subject) !== null"
           @click="actions.run('once', subject)"
           >{{ t('leases.action.once') }}</UiButton
         >
@@ -121,8 +121,8 @@ const keepAliveWords = computed(() => {
         <UiButton
           class="destroys"
           :icon="Trash2"
-          :disabled="actions.hindrance('revoke', subject) !== null"
-          :title="actions.hindrance('revoke', subject) ?? undefined"
+          :disabled="actions.disabledReason('revoke', subject) !== null"
+          :title="actions.disabledReason('revoke', subject) ?? undefined"
           @click="actions.run('revoke', subject)"
           >{{ t('leases.action.revoke') }}</UiButton
         >

@@ -27,7 +27,7 @@ const leases = useLeases();
 const clock = useLeaseClock();
 
 /** More would not be read through. */
-const MOST = 50;
+const MAX_OPTIONS = 50;
 const search = ref<string | null>(null);
 const { list, row } = useLeaseRows(() => {
   const { connection } = leases;
@@ -39,7 +39,7 @@ const { list, row } = useLeaseRows(() => {
 /** The last known ones stay while a search is under way. */
 const found = computed<readonly LeaseRow[]>((before) => {
   if (list.version.value === 0) return before ?? [];
-  return Array.from({ length: Math.min(list.length.value, MOST) }, (_, at) => row(at) ?? []).flat();
+  return Array.from({ length: Math.min(list.length.value, MAX_OPTIONS) }, (_, at) => row(at) ?? []).flat();
 });
 
 const options = computed<readonly ComboboxOption[]>(() => [
@@ -54,7 +54,7 @@ function hintOf(lease: LeaseRow): string {
   return t('leases.field.hint', { left, keys });
 }
 const note = computed(() => {
-  const more = list.length.value - MOST;
+  const more = list.length.value - MAX_OPTIONS;
   if (more > 0) return t('leases.field.more', { n: formatNumber(more) });
   return search.value && list.version.value > 0 && list.length.value === 0 ? t('leases.field.noMatch') : null;
 });

@@ -81,8 +81,8 @@ const doubt = computed(() => {
     <UiButton
       class="destroys"
       :icon="Trash2"
-      :disabled="length === 0 || actions.hindrance('revokeShown', length) !== null"
-      :data-hint="actions.hindrance('revokeShown', length)"
+      :disabled="length === 0 || actions.disabledReason('revokeShown', length) !== null"
+      :data-hint="actions.disabledReason('revokeShown', length)"
       @click="actions.run('revokeShown', length)"
       >{{ t('leases.revokeShown.open') }}</UiButton
     >

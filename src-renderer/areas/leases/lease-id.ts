@@ -10,10 +10,10 @@ export type ReadId =
   | { readonly kind: 'wrong'; readonly reason: 'not-hex' | 'not-decimal' | 'zero' | 'not-64-bits' };
 
 /** etcd stores IDs as signed numbers of 64 bits, and takes all but 0. */
-const LARGEST = 2n ** 63n - 1n;
+const MAX_ID = 2n ** 63n - 1n;
 const SMALLEST = -(2n ** 63n);
 /** etcd prints the bits of a negative ID as a positive one. */
-const LARGEST_HEX = 2n ** 64n - 1n;
+const MAX_HEX_ID = 2n ** 64n - 1n;
 
 /** Reads a typed ID, which may have a sign: a leading `0x` means hex, whatever notation was chosen. */
 export function readId(text: string, form: IdForm): ReadId {
@@ -25,7 +25,7 @@ export function readId(text: string, form: IdForm): ReadId {
   const size = BigInt(isHex ? `0x${digits}` : digits);
   const id = sign === '-' ? -size : size;
   if (id === 0n) return { kind: 'wrong', reason: 'zero' };
-  if (id < SMALLEST || id > (isHex ? LARGEST_HEX : LARGEST)) return { kind: 'wrong', reason: 'not-64-bits' };
+  if (id < SMALLEST || id > (isHex ? MAX_HEX_ID : MAX_ID)) return { kind: 'wrong', reason: 'not-64-bits' };
   return { kind: 'id', id: BigInt.asUintN(64, id).toString(16) };
 }
 

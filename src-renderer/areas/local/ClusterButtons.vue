@@ -12,7 +12,7 @@ import { useClusters } from './state/clusters';
 /** What can be done to all of a cluster. */
 const clusters = useClusters();
 const { cluster, leader } = useNodes();
-const { run, hindrance } = useClusterActions();
+const { run, disabledReason } = useClusterActions();
 
 const isBusy = (with_: 'start' | 'stop') => clusters.busy(`${with_} ${cluster.value?.id ?? ''}`);
 const starting = computed(() => cluster.value?.busy === 'starting' || isBusy('start'));
@@ -44,8 +44,10 @@ const stopping = computed(() => cluster.value?.busy === 'stopping' || isBusy('st
     <UiButton
       class="destroys"
       :icon="actionIcons.kill"
-      :disabled="hindrance('killLeader', cluster) !== null"
-      :title="hindrance('killLeader', cluster) ?? t('local.header.killLeaderHint', { node: leader?.name })"
+      :disabled="disabledReason('killLeader', cluster) !== null"
+      :title="
+        disabledReason('killLeader', cluster) ?? t('local.header.killLeaderHint', { node: leader?.name })
+      "
       @click="run('killLeader', cluster)"
     >
       {{ t('local.header.killLeader') }}
@@ -53,7 +55,7 @@ const stopping = computed(() => cluster.value?.busy === 'stopping' || isBusy('st
     <UiButton
       :icon="Square"
       :busy="stopping"
-      :disabled="hindrance('stop', cluster) !== null"
+      :disabled="disabledReason('stop', cluster) !== null"
       @click="run('stop', cluster)"
     >
       {{ t('local.command.stop') }}

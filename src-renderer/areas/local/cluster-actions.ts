@@ -15,7 +15,7 @@ import {
   Trash2,
   Waypoints,
 } from '@lucide/vue';
-import { type Cluster, MOST_NODES } from '@shared/contract/local';
+import { type Cluster, MAX_NODES } from '@shared/contract/local';
 import { isServing, withoutRemoved } from '@shared/contract/nodes';
 import { isAlive, isRunning } from '@shared/local/running';
 import { lastCopies } from '@shared/local/losing-data';
@@ -25,7 +25,7 @@ import type { Action } from '../../actions/action';
 import { type Actions, useActions } from '../../actions/use-actions';
 import { engineInfo } from '../../rpc/engine';
 import { copyAnnounced } from '../../words/announce';
-import { linksHindrance } from './faults/hindrance';
+import { linksDisabledReason } from './faults/disabled-reason';
 import { actionIcons } from './node/action-look';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
@@ -75,7 +75,8 @@ export function useClusterActions(): Actions<Cluster> {
     ...action,
     id: about,
     command: t(`local.command.${about}`),
-    hindrance: (cluster) => clusters.whyWait(about, cluster.id) ?? action.hindrance?.(cluster) ?? null,
+    disabledReason: (cluster) =>
+      clusters.whyWait(about, cluster.id) ?? action.disabledReason?.(cluster) ?? null,
     run: ({ id }) => (clusters.asking = { about, cluster: id }),
   });
 
@@ -121,7 +122,7 @@ export function useClusterActions(): Actions<Cluster> {
       hint: () => t('local.header.killLeaderHint', { node: leader.value?.name ?? '' }),
       icon: actionIcons.kill,
       destroys: true,
-      hindrance: () => {
+      disabledReason: () => {
         if (leader.value) return null;
         return named.value
           ? t('local.header.leaderElsewhere', { leader: named.value.name })
@@ -137,7 +138,7 @@ export function useClusterActions(): Actions<Cluster> {
       title: () => t('local.header.stop'),
       command: t('local.command.stop'),
       icon: Square,
-      hindrance: (cluster) => (isRunning(cluster) ? null : t('local.header.notRunning')),
+      disabledReason: (cluster) => (isRunning(cluster) ? null : t('local.header.notRunning')),
       run: ({ id, nodes }) => {
         const end = () => void clusters.stop(id);
         if (lastCopies(nodes).length === 0) end();
@@ -148,9 +149,9 @@ export function useClusterActions(): Actions<Cluster> {
       section: 'members',
       title: () => t('local.header.addNode'),
       icon: Plus,
-      hindrance: (cluster) => {
+      disabledReason: (cluster) => {
         if (!isRunning(cluster)) return t('local.header.notRunning');
-        if (cluster.nodes.length >= MOST_NODES) return t('local.members.most', { n: MOST_NODES });
+        if (cluster.nodes.length >= MAX_NODES) return t('local.members.maxNodes', { n: MAX_NODES });
         const members = withoutRemoved(cluster.nodes);
         const down = members.filter((each) => !isAlive(each)).map(({ name }) => name);
         const unwell = members.filter(({ state }) => !isServing(state)).map(({ name }) => name);
@@ -169,7 +170,7 @@ export function useClusterActions(): Actions<Cluster> {
       icon: LifeBuoy,
       // A single node loses its quorum, too, when somebody adds a member that never starts.
       applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && !hasQuorum.value),
-      hindrance: () => (hasQuorum.value ? t('local.recovery.node.notNeeded') : null),
+      disabledReason: () => (hasQuorum.value ? t('local.recovery.node.notNeeded') : null),
     }),
     asks('restore', {
       section: 'members',
@@ -181,14 +182,14 @@ export function useClusterActions(): Actions<Cluster> {
       title: () => t('local.header.split'),
       icon: Split,
       applies: hasLinks,
-      hindrance: linksHindrance,
+      disabledReason: linksDisabledReason,
     }),
     asks('links', {
       section: 'links',
       title: () => t('local.header.links'),
       icon: Waypoints,
       applies: hasLinks,
-      hindrance: linksHindrance,
+      disabledReason: linksDisabledReason,
     }),
     {
       id: 'heal',
@@ -205,13 +206,13 @@ export function useClusterActions(): Actions<Cluster> {
       section: 'shape',
       title: () => t('local.header.etcd'),
       icon: Replace,
-      hindrance: whileRunning,
+      disabledReason: whileRunning,
     }),
     asks('tuning', {
       section: 'shape',
       title: () => t('local.header.tuning'),
       icon: SlidersHorizontal,
-      hindrance: whileRunning,
+      disabledReason: whileRunning,
     }),
     {
       id: 'openFolder',
@@ -237,7 +238,7 @@ export function useClusterActions(): Actions<Cluster> {
         return isRunning(cluster) ? t('local.header.keepRestarts') : t('local.header.keepHint');
       },
       checked: ({ keepRunning }) => keepRunning,
-      hindrance: ({ id }) => (clusters.busy(`keep ${id}`) ? t('local.header.keeping') : null),
+      disabledReason: ({ id }) => (clusters.busy(`keep ${id}`) ? t('local.header.keeping') : null),
       run: ({ id, keepRunning }) => void clusters.setKeepRunning(id, !keepRunning),
     },
     asks('remove', {

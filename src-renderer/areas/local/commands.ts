@@ -22,7 +22,7 @@ export function registerLocalCommands(): void {
         title: t('local.command.onNode', { node: view.name, action: item.label }),
         group,
         searchOnly: true,
-        hindrance: () => nodeActions.hindrance(item.id, view),
+        disabledReason: () => nodeActions.disabledReason(item.id, view),
         run: item.run,
       };
     });

@@ -9,11 +9,11 @@ import BelowStory from './BelowStory.vue';
 import ClusterButtons from './ClusterButtons.vue';
 import { menuOfCluster, useClusterActions } from './cluster-actions';
 import { useClusters } from './state/clusters';
-import { linksHindrance } from './faults/hindrance';
+import { linksDisabledReason } from './faults/disabled-reason';
 import { linkTrouble } from './faults/words';
 import { announceFailure } from '../../words/announce';
 import { useNodeFacts } from './node/facts';
-import NodeAccount from './node/NodeAccount.vue';
+import NodeExplanation from './node/NodeExplanation.vue';
 import NodeLogButton from './node/NodeLogButton.vue';
 import NodeToolbar from './node/NodeToolbar.vue';
 import { useJustElected } from './just-elected';
@@ -72,7 +72,7 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
     if (!outcome.ok && outcome.error !== null) announceFailure(outcome.error, t('local.failed.disturb'));
   }
   const draw = computed(() =>
-    cluster.value && linksHindrance(cluster.value) === null
+    cluster.value && linksDisabledReason(cluster.value) === null
       ? {
           pull: (node: string) => void disturb({ kind: 'cut-off', node }),
           divide: (groups: readonly (readonly string[])[]) =>
@@ -100,7 +100,7 @@ export const localKind: ClusterKind = {
   },
   faults: BelowStory,
   headerEnd: ClusterButtons,
-  account: NodeAccount,
+  explanation: NodeExplanation,
   detailEnd: NodeLogButton,
   toolbar: NodeToolbar,
 };

@@ -68,10 +68,10 @@ async function shown(states: readonly NodeState[]): Promise<Cluster> {
 }
 /** Why the last node cannot be replaced, and why not removed. */
 function whyNotLeave(cluster: Cluster) {
-  const { hindrance } = useNodeActions();
+  const { disabledReason } = useNodeActions();
   return sampleViews(cluster, null)
     .slice(-1)
-    .flatMap((view) => [hindrance('replaceNode', view), hindrance('removeNode', view)]);
+    .flatMap((view) => [disabledReason('replaceNode', view), disabledReason('removeNode', view)]);
 }
 
 describe.each(['alarm-corrupt', 'alarm-nospace'] as const)('under %s', (trouble) => {
@@ -80,7 +80,7 @@ describe.each(['alarm-corrupt', 'alarm-nospace'] as const)('under %s', (trouble)
   it('a node can be replaced, removed and added', async () => {
     const cluster = await shown([alarmed, alarmed, alarmed]);
     expect(whyNotLeave(cluster)).toEqual([null, null]);
-    expect(useClusterActions().hindrance('addNode', cluster)).toBeNull();
+    expect(useClusterActions().disabledReason('addNode', cluster)).toBeNull();
   });
 
   it('what could not be read is read when the cluster has started', async () => {
@@ -96,10 +96,10 @@ describe.each(['alarm-corrupt', 'alarm-nospace'] as const)('under %s', (trouble)
 it('without a leader the members stay as they are, and nobody is told to start a node that runs', async () => {
   const cluster = await shown([unhealthy('no-leader'), { ...up, kind: 'paused' }, killed]);
   expect(whyNotLeave(cluster)).not.toContain(null);
-  const { hindrance } = useClusterActions();
-  expect(hindrance('addNode', cluster)).toMatch(/^Start n3 first: .* has a leader$/);
-  expect(hindrance('addNode', await becomes([up, up, killed]))).toMatch(/^Start n3 or remove it/);
-  expect(hindrance('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(
+  const { disabledReason } = useClusterActions();
+  expect(disabledReason('addNode', cluster)).toMatch(/^Start n3 first: .* has a leader$/);
+  expect(disabledReason('addNode', await becomes([up, up, killed]))).toMatch(/^Start n3 or remove it/);
+  expect(disabledReason('addNode', await becomes([up, up, { ...up, kind: 'paused' }]))).toMatch(
     /^n3 is not healthy/,
   );
 });
@@ -107,20 +107,20 @@ it('without a leader the members stay as they are, and nobody is told to start a
 it('a node that is no member any more does not keep another from being added', async () => {
   const cluster = await shown([up, killed, up]);
   const nodes = cluster.nodes.map((node) => ({ ...node, isRemoved: node.name === 'n2' }));
-  expect(useClusterActions().hindrance('addNode', { ...cluster, nodes })).toBeNull();
+  expect(useClusterActions().disabledReason('addNode', { ...cluster, nodes })).toBeNull();
 });
 
 it('a cluster with hidden members and no leader can be recovered, although most of its nodes run', async () => {
   const cluster = await shown([unhealthy('no-leader'), unhealthy('no-leader'), killed]);
-  const { hindrance } = useClusterActions();
+  const { disabledReason } = useClusterActions();
   await flushPromises();
   const hidden = [0, 1].map((index) => sampleRow(index, asksForUser));
   members.send(sampleMembers(hidden, { leader: null }, { cluster }));
   await flushPromises();
-  expect(hindrance('recover', cluster)).toBeNull();
+  expect(disabledReason('recover', cluster)).toBeNull();
   members.send(sampleMembers(hidden, {}, { cluster }));
   await flushPromises();
-  expect(hindrance('recover', cluster)).toMatch(/^Not needed/);
+  expect(disabledReason('recover', cluster)).toMatch(/^Not needed/);
 });
 
 it('the failures that a new size survives are not promised while a member may be down', () => {
@@ -159,13 +159,13 @@ it.each([
 
 it('no node can take the lead from a member that runs outside Quorate', async () => {
   const cluster = await shown([up, up, up]);
-  const { hindrance } = useNodeActions();
+  const { disabledReason } = useNodeActions();
   await flushPromises();
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { leader: 'ff' }) }));
   const state = sampleMembers(rows, { leader: { memberId: 'ff', name: 'hand', term: '7' } }, { cluster });
   members.send(state);
   await flushPromises();
-  const whyNot = sampleViews(cluster, state).map((view) => hindrance('lead', view));
+  const whyNot = sampleViews(cluster, state).map((view) => disabledReason('lead', view));
   expect(whyNot).toEqual(Array(3).fill('hand leads, and it runs outside Quorate'));
 });
 
@@ -238,11 +238,14 @@ it('a read that failed for lack of a leader is repeated while the members hide t
 it('opens no dialog for a change of members while another change is under way', async () => {
   const cluster = await shown([up, up, up]);
   fakeEngine.local.recoverFrom.mockResolvedValue();
-  const hindrances = () => [useClusterActions().hindrance('restore', cluster), ...whyNotLeave(cluster)];
+  const disabledReasons = () => [
+    useClusterActions().disabledReason('restore', cluster),
+    ...whyNotLeave(cluster),
+  ];
   const recovering = useClusters().recoverFrom(cluster.id, 'n1');
-  expect(hindrances()).toEqual(Array(3).fill(expect.stringMatching(/^Wait until/)));
+  expect(disabledReasons()).toEqual(Array(3).fill(expect.stringMatching(/^Wait until/)));
   await recovering;
-  expect(hindrances()).toEqual([null, null, null]);
+  expect(disabledReasons()).toEqual([null, null, null]);
 });
 
 it.each([

@@ -8,14 +8,14 @@ import { t } from '../../i18n/text';
 import type { ClusterKind } from '../../members/cluster-kind';
 import { useAreas } from '../../navigation/area';
 import { isAudience, isScripted, stopPresenting } from '../../navigation/presenting';
-import { engine, engineInfo, link } from '../../rpc/engine';
+import { engine, engineInfo, transportState } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBadge from '../../ui/UiBadge.vue';
 import { announceFailure, copyAnnounced } from '../../words/announce';
 import StageAlarms from './alarm/StageAlarms.vue';
 import ClusterHeader from './ClusterHeader.vue';
 import MemberRing from './MemberRing.vue';
-import { RING_MOST } from './ring';
+import { MAX_RING_NODES } from './ring';
 import StoryLines from './StoryLines.vue';
 
 /** A cluster for an audience: its ring and its story in large type, and what other areas put on the stage. */
@@ -32,12 +32,14 @@ const controls = computed(() =>
 /** When the link is lost, the window says so, and this is told again once it is back. */
 const present = (cluster: string | null) => void engine.app.present({ cluster }).catch(() => undefined);
 if (!isAudience) {
-  watch([() => connection.cluster?.id ?? null, link], ([cluster]) => present(cluster), { immediate: true });
+  watch([() => connection.cluster?.id ?? null, transportState], ([cluster]) => present(cluster), {
+    immediate: true,
+  });
   onScopeDispose(() => present(null));
 }
 
-async function copyLink(): Promise<void> {
-  const url = await engine.app.audienceLink();
+async function copyUrl(): Promise<void> {
+  const url = await engine.app.audienceUrl();
   const isNear = url !== null && isLoopback(new URL(url).hostname);
   await copyAnnounced(url ?? '', t(isNear ? 'members.stage.copiedNear' : 'members.stage.copied'));
 }
@@ -59,7 +61,7 @@ async function copyLink(): Promise<void> {
         v-if="engineInfo?.host === 'serve' && connection.cluster"
         :icon="Link"
         :data-hint="t('members.stage.linkHint')"
-        @click="copyLink().catch(announceFailure)"
+        @click="copyUrl().catch(announceFailure)"
         >{{ t('members.stage.link') }}</UiButton
       >
       <UiButton :icon="Minimize2" @click="stopPresenting">{{ t('members.stage.leave') }}</UiButton>
@@ -73,7 +75,7 @@ async function copyLink(): Promise<void> {
       >
         <component :is="parts.instead" v-if="parts.instead" class="flex-3 text-base" />
         <MemberRing
-          v-else-if="parts.members.length <= RING_MOST"
+          v-else-if="parts.members.length <= MAX_RING_NODES"
           class="flex-3 text-base"
           v-bind="controls"
           :members="parts.members"

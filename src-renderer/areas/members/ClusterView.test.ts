@@ -42,7 +42,7 @@ function view(change: Partial<ClusterParts>) {
       draw: computed(() => null),
     }),
     headerEnd: { template: '<b>buttons</b>' },
-    account: { template: '<p></p>' },
+    explanation: { template: '<p></p>' },
   };
   return mount(ClusterView, {
     shallow: true,

@@ -12,7 +12,7 @@ import { useMembers } from '../../members/members';
 import { useAreas } from '../../navigation/area';
 import { startPresenting } from '../../navigation/presenting';
 import { useFrameLater } from '../../rpc/batch';
-import { link } from '../../rpc/engine';
+import { transportState } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
@@ -24,7 +24,7 @@ import ClusterHeader from './ClusterHeader.vue';
 import MemberDetail from './MemberDetail.vue';
 import MemberRing from './MemberRing.vue';
 import MemberTable from './table/MemberTable.vue';
-import { RING_MOST } from './ring';
+import { MAX_RING_NODES } from './ring';
 import StoryLines from './StoryLines.vue';
 
 /** A cluster: its members as a ring, the details of the chosen one, and a table of every member's status. */
@@ -57,7 +57,7 @@ const header = computed(() => {
       </template>
     </ClusterHeader>
     <UiEmpty
-      v-if="link === 'lost'"
+      v-if="transportState === 'lost'"
       class="border-t border-line"
       :icon="CircleQuestionMark"
       :title="t('members.unknown')"
@@ -93,7 +93,7 @@ const header = computed(() => {
           :class="isFolded ? '' : '@min-[600px]:pr-[324px]'"
         >
           <MemberRing
-            v-if="parts.members.length <= RING_MOST"
+            v-if="parts.members.length <= MAX_RING_NODES"
             class="flex-1"
             :members="parts.members"
             :chosen="parts.chosen?.id ?? null"
@@ -116,7 +116,7 @@ const header = computed(() => {
             <template v-if="kind.detailEnd" #end>
               <component :is="kind.detailEnd" :view="later.chosen" />
             </template>
-            <component :is="kind.account" :view="later.chosen" />
+            <component :is="kind.explanation" :view="later.chosen" />
           </MemberDetail>
         </div>
       </template>

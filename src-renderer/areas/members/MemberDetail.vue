@@ -10,7 +10,7 @@ import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import { copyAnnounced } from '../../words/announce';
 import { headlineOf } from './card-figures';
 
-/** One member in detail: its role, its account (slot) and its figures. Slot `end`: beside its name. */
+/** One member in detail: its role, its explanation (slot) and its figures. Slot `end`: beside its name. */
 const { view, label, facts } = defineProps<{
   view: MemberView;
   label: string;

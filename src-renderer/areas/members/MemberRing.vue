@@ -45,7 +45,7 @@ const { members, chosen, label, vacancy, elected, toolbar, menuOf, linkTrouble, 
 const emit = defineEmits<{ choose: [id: string] }>();
 
 /** A ring of one or two nodes could be lower, and would look squeezed. Pixels. */
-const LEAST = 210;
+const MIN_SIZE = 210;
 const frame = useTemplateRef<HTMLElement>('frame');
 const list = useTemplateRef<HTMLElement>('list');
 const listId = useId();
@@ -54,7 +54,7 @@ const size = useElementSize(frame);
 const count = computed(() => members.length);
 const layout = computed(() => layoutRing(count.value, size.value));
 /** The least height that its smallest cards fit into. Pixels. */
-const wanted = computed(() => Math.max(LEAST, roomNeeded(count.value, size.value.width).height));
+const wanted = computed(() => Math.max(MIN_SIZE, roomNeeded(count.value, size.value.width).height));
 const term = computed(() => termOf(members));
 
 const drag = useRingDrag(

@@ -4,7 +4,7 @@ import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { useAreas } from '../../navigation/area';
 import { isPresenting } from '../../navigation/presenting';
-import { link } from '../../rpc/engine';
+import { transportState } from '../../rpc/engine';
 import ClusterStage from './ClusterStage.vue';
 import ClusterView from './ClusterView.vue';
 
@@ -22,7 +22,11 @@ const notices = areas.flatMap(({ notice }) => notice ?? []);
 <template>
   <div class="@container flex h-full min-h-0 flex-col overflow-y-auto bg-canvas">
     <component :is="notice" v-for="(notice, index) in isPresenting ? [] : notices" :key="index" />
-    <ClusterStage v-if="kind && isPresenting && link !== 'lost'" :key="`stage ${kind.kind}`" :kind="kind" />
+    <ClusterStage
+      v-if="kind && isPresenting && transportState !== 'lost'"
+      :key="`stage ${kind.kind}`"
+      :kind="kind"
+    />
     <ClusterView v-else-if="kind" :key="kind.kind" :kind="kind" />
     <component :is="start" v-else-if="connection.ready" class="flex-1" />
     <p v-else class="m-auto text-ink-muted" role="status">{{ t('members.loading') }}</p>

@@ -11,7 +11,7 @@ export function termOf(members: readonly MemberView[]): string | null {
 
 function highest(figures: readonly (string | null)[]): string | null {
   return figures.reduce(
-    (most, each) => (each !== null && (most === null || BigInt(each) > BigInt(most)) ? each : most),
+    (max, each) => (each !== null && (max === null || BigInt(each) > BigInt(max)) ? each : max),
     null,
   );
 }

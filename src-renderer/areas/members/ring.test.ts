@@ -27,7 +27,7 @@ function distance(point: Point, node: Point, card: Size): number {
 }
 
 describe.each(areas)('a ring in $width x $height', (area) => {
-  it.each(counts)('of %d nodes keeps its cards apart, off the hub and in sight', (count) => {
+  it.each(counts)('of %d nodes keeps its cards apart, off the hub and in view', (count) => {
     const { nodes, card, hub, area: taken } = layoutRing(count, area);
     expect(taken).toEqual(area);
     expect(nodes).toHaveLength(count);

@@ -1,7 +1,7 @@
 /** Where the nodes of a ring are, how large their cards are, and where links start and end. All in CSS pixels. */
 
 /** More do not fit into a ring; the table shows them all. */
-export const RING_MOST = 9;
+export const MAX_RING_NODES = 9;
 
 export interface Point {
   readonly x: number;

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { LONGEST_PREFIX, site } from '@shared/contract/patterns';
+import { MAX_PREFIX_LENGTH, site } from '@shared/contract/patterns';
 import { patternNames } from '@shared/contract/playground';
 import * as v from 'valibot';
 import { computed, ref, watch } from 'vue';
@@ -45,7 +45,7 @@ function submit(): void {
         v-slot="field"
         :label="t('patterns.open.prefix')"
         :hint="t(isQueue ? 'patterns.open.queueHint' : 'patterns.open.hint')"
-        :error="isBad ? t('patterns.open.bad', { most: LONGEST_PREFIX }) : null"
+        :error="isBad ? t('patterns.open.bad', { max: MAX_PREFIX_LENGTH }) : null"
       >
         <KeyInput v-model="prefix" v-bind="field" :connection="connection" />
       </UiField>

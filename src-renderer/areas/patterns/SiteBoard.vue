@@ -33,15 +33,15 @@ const { now } = useSeconds();
 const editor = site.pattern === 'config' ? useConfigEditor(connection, site.prefix, () => state) : null;
 
 /** Instances that are named as flapping, and lines of changes. */
-const [MOST_FLAPPING, MOST_LINES] = [3, 200];
+const [MAX_FLAPPING, MAX_LINES] = [3, 200];
 
 const flapping = computed(() =>
-  site.pattern === 'discovery' ? flappingIn(state.history, now.value).slice(0, MOST_FLAPPING) : [],
+  site.pattern === 'discovery' ? flappingIn(state.history, now.value).slice(0, MAX_FLAPPING) : [],
 );
 const changes = computed(() =>
   state.history
     .flatMap(({ revision, at, keys }) => keys.map((key) => ({ id: `${revision} ${key.name}`, at, ...key })))
-    .slice(0, MOST_LINES)
+    .slice(0, MAX_LINES)
     .map((line) => {
       const kind = line.before === null ? 'came' : line.after === null ? 'went' : 'became';
       const [before, after] = [line.before, line.after].map((who) => shortened(who ?? '', 80));

@@ -79,7 +79,7 @@ const status = computed(() => {
             aria-hidden="true"
           />{{ t(`patterns.name.${pattern}`) }}
         </p>
-        <!-- Only rows in sight are laid out: 600 prefixes in many scripts would take a second. -->
+        <!-- Only rows in view are laid out: 600 prefixes in many scripts would take a second. -->
         <button
           v-for="choice in choices"
           :key="choice.prefix ?? ''"

@@ -39,7 +39,7 @@ async function rescan(): Promise<void> {
 const ROW = 24;
 const TITLES = 27;
 /** More are scrolled to. */
-const MOST_SHOWN = 10;
+const MAX_SHOWN = 10;
 const cellOf = (install: EtcdInstall, column: InstallColumn) =>
   installCell(install, column, toolchain.state?.preferred ?? null);
 const columns = useColumns('installs', columnsOfInstalls);
@@ -106,7 +106,7 @@ async function remove(): Promise<void> {
     <template v-else-if="toolchain.installs.length > 0">
       <div
         class="overflow-hidden rounded-md border border-line bg-surface"
-        :style="{ height: `${TITLES + ROW * Math.min(toolchain.installs.length, MOST_SHOWN)}px` }"
+        :style="{ height: `${TITLES + ROW * Math.min(toolchain.installs.length, MAX_SHOWN)}px` }"
       >
         <ListView
           v-model:active="active"

@@ -18,7 +18,7 @@ const open = computed({
 const address = computed(() =>
   wishes.follow !== null && URL.canParse(wishes.follow) ? new URL(wishes.follow).href : '',
 );
-/** Shown by itself, because a long user name can push it out of sight. Its end says who owns it. */
+/** Shown by itself, because a long user name can push it out of view. Its end says who owns it. */
 const host = computed(() => address.value && new URL(address.value).host.slice(-260));
 
 function follow(): void {

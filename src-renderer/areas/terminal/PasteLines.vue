@@ -22,7 +22,7 @@ const text = computed(() => wishes.paste?.text ?? '');
 /** Written in ASCII: other characters can look like a blank or a quote, or reorder a line, so that a command reads as a comment. */
 const start = computed(() => inAscii(shortened(text.value, SHOWN).replaceAll(/\r\n?/g, '\n')));
 
-/** Measured, because any kind of blank can push a command out of sight. */
+/** Measured, because any kind of blank can push a command out of view. */
 const isClipped = ref(false);
 watch(useTemplateRef<HTMLElement>('lines'), (lines, _, onCleanup) => {
   isClipped.value = false;

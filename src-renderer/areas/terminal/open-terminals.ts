@@ -3,8 +3,8 @@ import type { TerminalInfo } from '@shared/contract/terminal';
 import { defineStore } from 'pinia';
 import { computed, reactive, ref, shallowReactive, watch } from 'vue';
 import { t } from '../../i18n/text';
-import { connection as link, engine } from '../../rpc/engine';
-import { LinkLost } from '../../rpc/failure';
+import { connection as engineConnection, engine } from '../../rpc/engine';
+import { TransportLost } from '../../rpc/failure';
 import { useLive } from '../../rpc/live';
 import { showToast } from '../../ui/overlays/toast';
 import { announceFailure } from '../../words/announce';
@@ -127,8 +127,8 @@ export const useTerminals = defineStore('terminals', () => {
     return {
       read: (after, maxBytes, signal) => engine.terminal.read({ terminal, after, maxBytes }, { signal }),
       recover: async (error, signal) => {
-        if (!(error instanceof LinkLost)) throw error;
-        await link.opened(signal);
+        if (!(error instanceof TransportLost)) throw error;
+        await engineConnection.opened(signal);
       },
       restarted: async (signal) => {
         await when(

@@ -64,7 +64,7 @@ const LINES = 10_000;
  * What xterm may answer while it takes up to 64 KiB of output: an editor that starts asks for less than 20 things. A value full of
  * questions would have megabytes of answers typed into the shell.
  */
-const MOST_ANSWERS = 50;
+const MAX_ANSWERS = 50;
 const PASTE_START = '\u001b[200~';
 
 /**
@@ -150,7 +150,7 @@ export class Screen implements OutputSink {
 
   async show(data: Uint8Array, past: boolean): Promise<void> {
     // The queries in old output are not answered again.
-    this.#answersLeft = past ? 0 : MOST_ANSWERS;
+    this.#answersLeft = past ? 0 : MAX_ANSWERS;
     await new Promise<void>((resolve) => this.#terminal.write(data, resolve));
     this.#answersLeft = Infinity;
   }

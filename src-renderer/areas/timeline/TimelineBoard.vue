@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Maximize2, ZoomIn, ZoomOut } from '@lucide/vue';
 import type { StoryPart } from '@shared/contract/stories';
-import { MOST_LANES } from '@shared/contract/timeline';
+import { MAX_LANES } from '@shared/contract/timeline';
 import { computed, ref, shallowRef } from 'vue';
 import { t } from '../../i18n/text';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
@@ -61,7 +61,7 @@ function goToEnd(): void {
       <UiIconButton size="sm" :icon="ZoomIn" :label="t('timeline.zoomIn')" @click="timeline.zoom(2)" />
       <UiIconButton size="sm" :icon="Maximize2" :label="t('timeline.all')" @click="timeline.showAll" />
       <slot name="end" />
-      <span v-if="nodes.length >= MOST_LANES" class="text-xs text-warn">{{
+      <span v-if="nodes.length >= MAX_LANES" class="text-xs text-warn">{{
         t('timeline.full', { n: nodes.length })
       }}</span>
       <UiListCount

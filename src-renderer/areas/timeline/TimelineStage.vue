@@ -12,7 +12,7 @@ import { useTimeline } from './use-timeline';
 const { connection } = defineProps<{ connection: ConnectionRef }>();
 const { told, opened, domain, cursor } = useTimeline(connection);
 
-/** A story stays in the picture for so long, while the presenter talks about it. Microseconds. */
+/** A story stays in the picture for this long, while the presenter talks about it. Microseconds. */
 const KEPT = 120e6;
 /** What is shown of the time before it, at least. */
 const LEAD_IN = 2e6;
@@ -41,7 +41,7 @@ const fontSize = computed(() => {
 <template>
   <section class="flex min-h-0 flex-1 flex-col gap-[0.4em]" :aria-label="t('story.label')">
     <h3 v-if="told" class="font-semibold wrap-anywhere">{{ titleOf(told.story) }}</h3>
-    <!-- The latest sentences stay in sight. -->
+    <!-- The latest sentences stay in view. -->
     <div class="mb-auto flex min-h-0 flex-col-reverse overflow-y-auto leading-snug" :style="{ fontSize }">
       <StoryText v-if="told" :story="told.story" />
     </div>

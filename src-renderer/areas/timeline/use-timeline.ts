@@ -16,7 +16,7 @@ const now = () => engineNow() * 1000;
 
 export type TimelineState = ReturnType<typeof useTimeline>;
 
-/** What a user looks at in a timeline. `recorded` is the time of a recording; a live timeline has none. */
+/** The view state of a timeline. `recorded` is the time of a recording; a live timeline has none. */
 export function useTimeline(source: TimelineSource, recorded: Period | null = null) {
   /** Whether the picture, the story and the lists stay at what happens now. */
   const follows = ref(recorded === null);
@@ -54,7 +54,7 @@ export function useTimeline(source: TimelineSource, recorded: Period | null = nu
     ({ view, which }) => engine.timeline.story({ view, which }),
   );
 
-  // It opens with the latest story in sight: at its end in a recording, and live if that was just now.
+  // It opens with the latest story in view: at its end in a recording, and live if that was just now.
   watch(
     told,
     (first) => {

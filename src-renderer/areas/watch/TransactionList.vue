@@ -14,7 +14,7 @@ const { watch, row } = defineProps<{ watch: string; row: EventRow }>();
 const emit = defineEmits<{ choose: [seq: number] }>();
 const filter = useWatchFilter();
 
-const [ROW_HEIGHT, MOST_ROWS] = [22, 6.5];
+const [ROW_HEIGHT, MAX_ROWS] = [22, 6.5];
 const list = useList<WatchQuery, WatchRow>(engine.watch.log, () => ({
   watch,
   ...filter.applied,
@@ -32,7 +32,7 @@ const title = computed(() => t('watch.group.title', { revision: formatNumber(row
 <template>
   <div v-if="length > 0" class="shrink-0 border-b border-l border-line bg-surface [--columns:76px_1fr]">
     <h2 class="px-3 py-2 text-sm font-medium">{{ title }}</h2>
-    <div :style="{ height: `${Math.min(length, MOST_ROWS) * ROW_HEIGHT}px` }">
+    <div :style="{ height: `${Math.min(length, MAX_ROWS) * ROW_HEIGHT}px` }">
       <UiVirtualList
         v-model:active="active"
         :length="length"

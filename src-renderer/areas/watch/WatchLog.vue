@@ -38,7 +38,7 @@ const lines = useTemplateRef<{ readonly focus: () => void }>('lines');
 const columns = useEventColumns();
 
 /** A handful of rows. */
-const MOST_MARKERS = 8;
+const MAX_MARKERS = 8;
 /** Px; of the titles, too. */
 const ROW_HEIGHT = 22;
 
@@ -105,7 +105,7 @@ function closeSide(): void {
 
 /** Whether the list only contains markers of the watch itself. Checked only while there are few rows. */
 const noChange = computed(() => {
-  if (length.value > MOST_MARKERS) return false;
+  if (length.value > MAX_MARKERS) return false;
   return Array.from({ length: length.value }, (_, index) => list.peek(index)).every(
     (row) => row?.kind === 'marker',
   );

@@ -57,7 +57,7 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       section: 'copy',
       title: () => t('watch.details.copyValue'),
       icon: Copy,
-      hindrance: ({ value, previous }) =>
+      disabledReason: ({ value, previous }) =>
         value === null && previous === null ? t('watch.details.noValue') : null,
       run: (row) => void withWhole(row, (event) => copyValue(valueOf(event))),
     },

@@ -28,7 +28,7 @@ describe('a value in a row', () => {
     expect(shown(before, after)).toBe(expected);
   });
 
-  it('shortens a long common start, so that the change is in sight', () => {
+  it('shortens a long common start, so that the change is in view', () => {
     const long = 'x '.repeat(50);
     expect(shown(`${long}1`, `${long}2`)).toBe(`…${'x '.repeat(10)}[-1-][+2+]`);
   });

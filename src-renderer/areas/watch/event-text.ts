@@ -24,10 +24,10 @@ export function shortValue(value: CutBytes): string {
   return shortText({ bytes, size: bytes.length + missing });
 }
 
-/** At most the first `most` bytes, without half a character at the end. */
-function wholeCharacters(bytes: Uint8Array, most: number): Uint8Array {
-  let end = Math.min(bytes.length, most);
-  if (end === bytes.length && bytes.length <= most) return bytes;
+/** At most the first `max` bytes, without half a character at the end. */
+function wholeCharacters(bytes: Uint8Array, max: number): Uint8Array {
+  let end = Math.min(bytes.length, max);
+  if (end === bytes.length && bytes.length <= max) return bytes;
   while (end > 0 && ((bytes[end] ?? 0) & 0xc0) === 0x80) end--;
   return bytes.subarray(0, end);
 }
@@ -70,15 +70,15 @@ function sharedCount(some: readonly string[], other: readonly string[]): number 
   return differs < 0 ? some.length : differs;
 }
 
-const firstOf = (text: string, most: number) => fitting(text.match(CHARACTER) ?? [], most).join('');
+const firstOf = (text: string, max: number) => fitting(text.match(CHARACTER) ?? [], max).join('');
 
-const lastOf = (text: string, most: number) =>
-  fitting((text.match(CHARACTER) ?? []).reverse(), most)
+const lastOf = (text: string, max: number) =>
+  fitting((text.match(CHARACTER) ?? []).reverse(), max)
     .reverse()
     .join('');
 
-/** The first characters that fit into `most` UTF-16 units. */
-function fitting(characters: readonly string[], most: number): string[] {
-  let left = most;
+/** The first characters that fit into `max` UTF-16 units. */
+function fitting(characters: readonly string[], max: number): string[] {
+  let left = max;
   return characters.filter(({ length }) => (left -= length) >= 0);
 }

@@ -75,8 +75,8 @@ const more = computed(
 
 function errorOf(field: NumberField): string | null {
   if (isRight(field, form[field])) return null;
-  const { least, most } = workloadLimits[field];
-  return t('workload.form.wrong', { least: formatNumber(least), most: formatNumber(most) });
+  const { min, max } = workloadLimits[field];
+  return t('workload.form.wrong', { min: formatNumber(min), max: formatNumber(max) });
 }
 
 function talkTo(endpoint: string, on: boolean): void {
@@ -155,7 +155,7 @@ function start(): void {
             v-bind="field"
             v-model="form.perSecond"
             :min="1"
-            :max="workloadLimits.perSecond.most"
+            :max="workloadLimits.perSecond.max"
           />
         </UiField>
         <UiField v-slot="field" :label="t('workload.form.readPercent')" :error="errorOf('readPercent')">
@@ -183,8 +183,8 @@ function start(): void {
               <UiNumberInput
                 v-bind="control"
                 v-model="form[field]"
-                :min="workloadLimits[field].least"
-                :max="workloadLimits[field].most"
+                :min="workloadLimits[field].min"
+                :max="workloadLimits[field].max"
                 :suffix="suffix"
               />
             </UiField>

@@ -15,7 +15,7 @@ import WorkloadTrace from './WorkloadTrace.vue';
 
 /** What clients notice of what happens to the cluster. */
 const workload = useWorkload();
-const { run: act, hindrance } = useWorkloadActions();
+const { run: act, disabledReason } = useWorkloadActions();
 const [connection, members] = [useConnection(), useMembers()];
 const isOffered = computed(() => workload.isPossible && !(connection.remote && isOutOfReach(members)));
 
@@ -71,8 +71,8 @@ const shown = computed(() => {
       </span>
       <UiButton
         size="sm"
-        :disabled="hindrance('open', workload) !== null"
-        :title="hindrance('open', workload) ?? undefined"
+        :disabled="disabledReason('open', workload) !== null"
+        :title="disabledReason('open', workload) ?? undefined"
         @click="act('open', workload)"
         >{{ t('workload.action.open') }}</UiButton
       >

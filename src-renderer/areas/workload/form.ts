@@ -24,8 +24,8 @@ export const useWorkloadForms = defineKeptForm('workload', (): WorkloadForm => (
 }));
 
 export function isRight(field: NumberField, value: TypedNumber): value is number {
-  const { least, most } = workloadLimits[field];
-  return isWhole(value, least, most);
+  const { min, max } = workloadLimits[field];
+  return isWhole(value, min, max);
 }
 
 /** The plan that the form describes, for these endpoints, as far as they are known; null while a field is wrong. */

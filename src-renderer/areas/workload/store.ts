@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isRunning } from '@shared/local/running';
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { useUnderWay } from '../../actions/under-way';
+import { usePendingActions } from '../../actions/pending-actions';
 import { useConnection } from '../../connection/current';
 import { useConnectionDialog } from '../../connection/dialog';
 import { t } from '../../i18n/text';
@@ -13,7 +13,7 @@ import { copyAnnounced } from '../../words/announce';
 /** The workload of the window's connection. */
 export const useWorkload = defineStore('workload', () => {
   const connection = useConnection();
-  const { run: act, busy } = useUnderWay();
+  const { run: act, busy } = usePendingActions();
   const feed = useLiveOf(
     () => connection.ref,
     (to, signal) => engine.workload.watch({ connection: to }, { signal }),

@@ -9,7 +9,7 @@ export interface Trace {
 /** The usual height, so that a burst after an outage, which is cut off, does not flatten the rest. */
 const USUAL = 0.7;
 /** A single failure is seen, too. */
-const LEAST = 0.12;
+const MIN_HEIGHT = 0.12;
 
 /** Acknowledged operations rise from below, failed ones hang from above. The present is at the right. */
 export function traceOf(steps: WorkloadFigures['steps']): Trace {
@@ -17,7 +17,8 @@ export function traceOf(steps: WorkloadFigures['steps']): Trace {
   const past = steps.slice(0, -1);
   const counts = past.flatMap(({ acknowledged }) => (acknowledged > 0 ? [acknowledged] : []));
   const usual = counts.sort((one, other) => one - other)[counts.length >> 1] ?? 1;
-  const height = (count: number) => (count === 0 ? 0 : Math.min(1, Math.max(LEAST, (count / usual) * USUAL)));
+  const height = (count: number) =>
+    count === 0 ? 0 : Math.min(1, Math.max(MIN_HEIGHT, (count / usual) * USUAL));
   const start = STEPS - past.length;
   return {
     acknowledged: outline(

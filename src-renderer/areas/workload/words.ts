@@ -7,7 +7,7 @@ import { formatMs, formatNumber } from '../../words/format';
 /** A shorter time without an answer is nothing to look at. Milliseconds. */
 const SILENT_MS = 500;
 
-/** What stands in large letters, and whether it is bad news. */
+/** The headline, and whether it is bad news. */
 export interface Headline {
   readonly text: string;
   readonly isAlarming: boolean;
@@ -30,7 +30,7 @@ export function headlineOf({ phase, figures }: Pick<WorkloadRun, 'phase' | 'figu
 
 const known = ['DEADLINE_EXCEEDED', 'NO_LEADER', 'ENDPOINT_UNREACHABLE', 'ETCD_ERROR'] as const;
 
-/** How many operations failed, and of what. */
+/** How many operations failed, and why. */
 export function failuresText({ failed, failures }: WorkloadFigures): string {
   if (failed === 0) return t('workload.noFailures');
   const counts = new Map<(typeof known)[number] | 'other', number>();

@@ -19,7 +19,7 @@ export default {
   deletesMore: 'deletes newer keys too',
   oldEndpoints: 'old endpoints',
   moved: 'This ran on {endpoints}. The connection has other endpoints now.',
-  hindrance: {
+  caveat: {
     nul: 'This key contains a NUL byte. Program arguments cannot hold one, so no shell can run this line.',
     chosenId: 'etcdctl cannot ask for a lease with a given ID: it only takes the seconds.',
     leadingDash: 'etcdctl mistakes a watched key that starts with a dash for an option.',

@@ -55,7 +55,7 @@ export default {
     field: 'Delimiters',
     hint: 'Put spaces between several. Write a space as \\x20, and non-text bytes as \\xNN.',
     empty: 'Type at least one character.',
-    tooMany: 'Use {most} delimiters at most.',
+    tooMany: 'Use {max} delimiters at most.',
     contains: '{long} contains {short}, so it would never be found. Remove one of them.',
     use: 'Apply',
     joinChains: 'Join chains of folders',

@@ -36,7 +36,7 @@ export default {
     prefix: 'Prefix',
     hint: 'The text that all its keys begin with, such as /services/.',
     queueHint: 'The name that you pass to etcdctl lock or etcdctl elect.',
-    bad: 'Enter 1 to {most} characters. Type a backslash twice.',
+    bad: 'Enter 1 to {max} characters. Type a backslash twice.',
     submit: 'Open',
   },
   inEtcd: 'In etcd',

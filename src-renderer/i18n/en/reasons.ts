@@ -55,7 +55,7 @@ export default {
     status: 'the server answered {status}',
     insecure: 'a release is taken only over https, or from this machine: correct QUORATE_RELEASE_BASE',
     'insecure-redirect': 'the server redirects to an insecure address, {url}',
-    redirects: 'more than {most} redirects',
+    redirects: 'more than {max} redirects',
     scheme: '{scheme} is not a scheme for downloads',
     'proxy-address':
       'the proxy’s address is not valid (in a password, write / as %2F, ? as %3F and # as %23)',

@@ -3,6 +3,7 @@ export default {
   /** Two sentences, one after the other. */
   inTurn: '{first} {second}',
   close: 'Close',
+  closePane: 'Close {title}',
   cancel: 'Cancel',
   /** Beside the button that closes a dialog whose action is under way. */
   sent: 'Already started: closing does not stop it.',

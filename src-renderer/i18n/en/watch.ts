@@ -45,7 +45,6 @@ export default {
   rateHint: 'Changes in the last second. {n} in all.',
   gap: { compacted: 'compacted', uncertain: 'may lack deletions', 'other-history': 'other history' },
   gapHint: 'Some changes may be missing, and the log marks where. Clear the log to remove this note.',
-  closePane: 'Close {title}',
   close: 'Close the watch on {what}',
   closing: {
     title: 'Close the watch on {what}?',

@@ -88,7 +88,7 @@ export default {
     slowText:
       'Choose a low rate. Operations that the link cannot carry fail, and the workload may end early.',
     noMember: 'Choose at least one node.',
-    wrong: 'Type a whole number from {least} to {most}.',
+    wrong: 'Type a whole number from {min} to {max}.',
     submit: 'Start',
   },
   confirm: {

@@ -4,7 +4,7 @@ import { type Connection, useConnection } from '../../connection/current';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
-import { link } from '../../rpc/engine';
+import { transportState } from '../../rpc/engine';
 import { shortened } from '../../words/format';
 import { clusterWord } from '../status/cluster-word';
 
@@ -23,13 +23,13 @@ export function useShownVersion(): ComputedRef<string> {
   });
 }
 
-/** How a connection is, in a word or two; '' when it is not known: only the members of the shown one are polled. */
+/** A connection's state in a word or two; '' when it is not known: only the members of the shown one are polled. */
 export function useConnectionState(): (each: Connection) => string {
   const connection = useConnection();
   const members = useMembers();
 
   return (each) => {
-    if (link.value === 'lost') return '';
+    if (transportState.value === 'lost') return '';
     if (each.kind === 'local') {
       const word = clusterWord(each.cluster);
       return t(`shell.connection.${word.kind}`, 'up' in word ? { up: word.up, total: word.total } : {});

@@ -18,7 +18,7 @@ import {
   up,
   withHealth,
 } from '../../members/sample';
-import { fakeLink } from '../../rpc/fake-engine.fixture';
+import { fakeTransportState } from '../../rpc/fake-engine.fixture';
 import StatusBar from './StatusBar.vue';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -167,7 +167,7 @@ test('different clusters behind one connection have no leader, figures or alarms
 });
 
 test('while the engine does not answer nothing is up or leads', () => {
-  fakeLink.value = 'lost';
+  fakeTransportState.value = 'lost';
   const bar = show(sampleMembers());
   expect(bar.text()).toContain('not known');
   expect(bar.text()).not.toMatch(/3\/3|leader/);

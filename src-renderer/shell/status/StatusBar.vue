@@ -13,7 +13,7 @@ import { useMembers } from '../../members/members';
 import { viewNodes } from '../../members/nodes';
 import { useConnection } from '../../connection/current';
 import JobsStatus from '../../jobs/JobsStatus.vue';
-import { engineInfo, link, linkTrouble } from '../../rpc/engine';
+import { engineInfo, transportState, transportTrouble } from '../../rpc/engine';
 import StatusFigure from './StatusFigure.vue';
 import { summarise } from './summary';
 
@@ -74,7 +74,7 @@ const db = computed(() => {
     :aria-label="t('shell.status.label')"
   >
     <template v-if="connection.cluster || connection.remote">
-      <StatusFigure v-if="link === 'lost'" :hint="t('shell.status.unknownHint')" tone="text-warn">
+      <StatusFigure v-if="transportState === 'lost'" :hint="t('shell.status.unknownHint')" tone="text-warn">
         {{ t('shell.status.unknown') }}
       </StatusFigure>
       <StatusFigure
@@ -91,7 +91,7 @@ const db = computed(() => {
       >
         {{ t('shell.status.up', { up: health.up, total: health.total }) }}
       </StatusFigure>
-      <template v-if="health && summary && link !== 'lost' && running && !silence">
+      <template v-if="health && summary && transportState !== 'lost' && running && !silence">
         <StatusFigure v-if="health.unasked > 0" :hint="t('shell.status.unaskedHint')">
           {{ t('shell.status.unasked', { n: formatNumber(health.unasked) }, health.unasked) }}
         </StatusFigure>
@@ -150,10 +150,14 @@ const db = computed(() => {
     <span v-else-if="connection.ready">{{ t('shell.status.none') }}</span>
     <span class="ml-auto flex items-center gap-3">
       <JobsStatus />
-      <span v-if="link === 'lost'" class="font-medium text-warn">
-        {{ linkTrouble === 'unauthorized' ? t('shell.status.disconnected') : t('shell.status.reconnecting') }}
+      <span v-if="transportState === 'lost'" class="font-medium text-warn">
+        {{
+          transportTrouble === 'unauthorized'
+            ? t('shell.status.disconnected')
+            : t('shell.status.reconnecting')
+        }}
       </span>
-      <span v-else-if="link === 'connecting'">{{ t('shell.status.connecting') }}</span>
+      <span v-else-if="transportState === 'connecting'">{{ t('shell.status.connecting') }}</span>
       <span v-if="engineInfo" class="text-ink-faint">Quorate {{ engineInfo.version }}</span>
     </span>
   </footer>

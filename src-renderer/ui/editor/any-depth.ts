@@ -2,7 +2,7 @@ import type { LRLanguage } from '@codemirror/language';
 import { NodeType, type ParseWrapper, Tree } from '@lezer/common';
 
 /** Beyond 2,500 levels, the parser builds broken nodes. The next edit then throws, and the editor drops what was typed. */
-const DEEPEST = 2000;
+const MAX_DEPTH = 2000;
 
 /**
  * Makes a language fall back to plain text when the nesting is too deep. The parser builds its tree by recursion, and a stack
@@ -34,7 +34,7 @@ const plainIfTooDeep: ParseWrapper = (parse, input) => ({
 /** Small subtrees are packed into buffers, so this visits few nodes. */
 function isTooDeep(tree: Tree): boolean {
   let level = [tree];
-  for (let depth = 0; depth < DEEPEST && level.length > 0; depth++)
+  for (let depth = 0; depth < MAX_DEPTH && level.length > 0; depth++)
     level = level.flatMap(({ children }) => children.filter((child) => child instanceof Tree));
   return level.length > 0;
 }

@@ -35,7 +35,7 @@ const afterJumps = ViewPlugin.define(() => ({ top: 0 }), {
       const { scrollTop, clientHeight } = view.scrollDOM;
       if (Math.abs(scrollTop - this.top) > 2 * clientHeight) {
         forgetGaps(view);
-        // CodeMirror does not measure after a scroll that began with the text out of sight.
+        // CodeMirror does not measure after a scroll that began with the text out of view.
         view.requestMeasure();
       }
       this.top = scrollTop;
@@ -65,7 +65,7 @@ const atSelection = ViewPlugin.define((view) => {
   return {};
 });
 
-/** A line outside the viewport, moved so that its nearer end is in sight. CodeMirror needs some drawn text to work out a gap's height. */
+/** A line outside the viewport, moved so that its nearer end is in view. CodeMirror needs some drawn text to work out a gap's height. */
 function asIfShown(state: ViewState, { from }: Span): BlockInfo[] {
   const line = state.lineBlockAt(from);
   return (typeof line.type === 'object' ? line.type : [line]).map((block) => {

@@ -3,7 +3,7 @@ import { type Command, type KeyBinding, showDialog } from '@codemirror/view';
 import { t } from '../../i18n/text';
 
 /** A large JSON value has hundreds of thousands of lines, and indenting 490,000 blocks the window for 12 s. */
-const MOST_LINES = 10_000;
+const MAX_LINES = 10_000;
 const FOR_EACH_LINE: readonly Command[] = [indentLess, indentMore, toggleComment];
 
 /** CodeMirror's default keys, with a limit on the commands that change each line. Reindenting is left out: 77 kB of YAML take over a minute. */
@@ -17,8 +17,8 @@ function withLineLimit(binding: KeyBinding): KeyBinding {
   const limited: Command = (view) => {
     const { doc, selection, readOnly } = view.state;
     const lines = doc.lineAt(selection.main.to).number - doc.lineAt(selection.main.from).number + 1;
-    if (readOnly || lines <= MOST_LINES) return run(view);
-    const label = t('ui.editor.tooManyLines', {}, MOST_LINES);
+    if (readOnly || lines <= MAX_LINES) return run(view);
+    const label = t('ui.editor.tooManyLines', {}, MAX_LINES);
     showDialog(view, { label, submitLabel: t('ui.editor.close'), focus: true });
     return true;
   };

@@ -5,14 +5,14 @@ import { toml } from '@codemirror/legacy-modes/mode/toml';
 /** Our editors keep these characters inside a line, but "." in a regular expression does not match them. */
 const OTHER_LINE_ENDS = /[\r\u2028\u2029]/g;
 /** Longer lines are not coloured: the TOML mode can scan the rest of a line for each token. Characters. */
-const LONGEST_LINE = 10_000;
+const MAX_LINE_LENGTH = 10_000;
 
 /** Makes a mode skip long lines, and see spaces in place of `OTHER_LINE_ENDS`. The TOML mode loops for ever when a string has one. */
 function withPlainLines(mode: StreamParser<unknown>): StreamParser<unknown> {
   return {
     ...mode,
     token(stream, state) {
-      if (stream.string.length > LONGEST_LINE) {
+      if (stream.string.length > MAX_LINE_LENGTH) {
         stream.skipToEnd();
         return null;
       }

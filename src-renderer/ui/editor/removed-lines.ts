@@ -6,7 +6,7 @@ import { SIGNS } from '@shared/values/signs';
  * What was removed is drawn at once where it stands between the other lines: 30,000 lines take 4 s. Where the texts lie side by
  * side, only what is on the screen is drawn.
  */
-const MOST_REMOVED = { lines: 3000, characters: 100_000, effort: 5000 ** 2 };
+const MAX_REMOVED = { lines: 3000, characters: 100_000, effort: 5000 ** 2 };
 
 /** A shorter line costs as much for each character as one of this length: 100,000 letters of both directions take 1 s in lines of any length. */
 const SHORT_LINE = 2500;
@@ -22,10 +22,10 @@ export function removesMuch(original: Text, chunks: readonly Chunk[]): boolean {
   for (const { fromA, toA } of chunks) {
     lines += lineAt(toA) - lineAt(fromA);
     characters += toA - fromA;
-    if (lines > MOST_REMOVED.lines || characters > MOST_REMOVED.characters) return true;
+    if (lines > MAX_REMOVED.lines || characters > MAX_REMOVED.characters) return true;
     for (const line of original.sliceString(fromA, toA).split('\n')) effort += effortOf(line);
   }
-  return effort > MOST_REMOVED.effort;
+  return effort > MAX_REMOVED.effort;
 }
 
 /** Whether these chunks remove hidden characters. Between the other lines those would get no sign, and could reorder the text. */

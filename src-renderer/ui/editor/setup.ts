@@ -65,11 +65,11 @@ const grammars: Record<Language, () => Extension> = {
 };
 
 /** The parser of YAML makes typing stutter in a longer text, which therefore has no colours. Characters. */
-const LONGEST_YAML = 300_000;
+const MAX_YAML_LENGTH = 300_000;
 
 /** What an editor needs for a text of that language and length. */
 export function languageOf(language: EditorLanguage, length: number): Extension {
   if (language === 'hex') return hexFrame;
-  const grammar = language === 'yaml' && length > LONGEST_YAML ? [] : grammars[language]();
+  const grammar = language === 'yaml' && length > MAX_YAML_LENGTH ? [] : grammars[language]();
   return [lineNumbers(), grammar, unixTimes, EditorView.lineWrapping];
 }

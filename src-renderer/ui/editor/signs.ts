@@ -7,7 +7,7 @@ import {
   type ViewUpdate,
   WidgetType,
 } from '@codemirror/view';
-import { MOST_SIGNS, SIGNS, UNSEEN } from '@shared/values/signs';
+import { MAX_SIGNS, SIGNS, UNSEEN } from '@shared/values/signs';
 import { t, type TextKey } from '../../i18n/text';
 
 const RETURN = 0x0d;
@@ -100,7 +100,7 @@ const drawn = ViewPlugin.fromClass(
 
     private draw(view: EditorView) {
       const each = this.isCrowded ? null : asSigns.createDeco(view);
-      this.isCrowded = !each || each.size > MOST_SIGNS;
+      this.isCrowded = !each || each.size > MAX_SIGNS;
       this.decorations = each && !this.isCrowded ? each : asDots.createDeco(view);
     }
   },
@@ -108,7 +108,7 @@ const drawn = ViewPlugin.fromClass(
 );
 
 /**
- * Draws a sign for each character that nobody would see. When too many are in sight, they become plain dots. The count is
+ * Draws a sign for each character that nobody would see. When too many are in view, they become plain dots. The count is
  * taken from what is about to be drawn, so it holds however the text came in.
  */
 export const signs: Extension = [drawn, dots];

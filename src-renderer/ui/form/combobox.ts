@@ -8,7 +8,7 @@ export interface ComboboxOption {
   /** Shown after the label. */
   readonly hint?: string | undefined;
   readonly icon?: Component | undefined;
-  /** Whether it stays in sight at the end of the list, however long that is. */
+  /** Whether it stays in view at the end of the list, however long that is. */
   readonly pinned?: boolean | undefined;
 }
 

@@ -6,7 +6,7 @@ import { t } from '../../i18n/text';
  * Characters that a browser's field may hold; the longest key has fewer, even when each byte is escaped. A browser lays out all
  * text of a field, and one right-to-left letter makes 200,000 characters take more than 30 s.
  */
-const LONGEST = 20_000;
+const MAX_LENGTH = 20_000;
 
 interface FieldText {
   readonly text: WritableComputedRef<string>;
@@ -32,5 +32,5 @@ export function useFieldText(model: Ref<string>): FieldText {
 
 /** Whether a field with this text could freeze the window. */
 export function isTooLong(text: string): boolean {
-  return text.length > LONGEST || quickToDraw(text) !== text;
+  return text.length > MAX_LENGTH || quickToDraw(text) !== text;
 }

@@ -5,7 +5,7 @@ import UiColumnTitle from './UiColumnTitle.vue';
 
 /**
  * The titles of a `data-table`, which sort and resize as those above a list do. They are one tab stop. The column that
- * names the rows stays in sight.
+ * names the rows stays in view.
  */
 const { columns, look, sort } = defineProps<{
   columns: readonly Column<Id>[];

@@ -15,7 +15,7 @@ const short = { length: 1000, rowHeight: 20, viewport: 200 };
 const long = { length: 10_000_000, rowHeight: 24, viewport: 600 };
 const empty = { length: 0, rowHeight: 20, viewport: 200 };
 
-test('only the rows in sight are drawn, with a few beyond each edge', () => {
+test('only the rows in view are drawn, with a few beyond each edge', () => {
   const { from, to } = rowsAt(5000, short);
   expect(from).toBeLessThan(250);
   expect(from).toBeGreaterThan(240);

@@ -129,7 +129,7 @@ function onClosed(): void {
               v-for="item in found"
               :key="item.id"
               :value="item.id"
-              :disabled="Boolean(item.hindrance)"
+              :disabled="Boolean(item.disabledReason)"
               class="popup-item min-h-8"
               @select="choose(item.id)"
             >
@@ -138,7 +138,7 @@ function onClosed(): void {
               >
               <span v-else class="min-w-0 flex-1 truncate"
                 >{{ item.title
-                }}<span v-if="item.hindrance" class="ml-2 text-sm">{{ item.hindrance }}</span></span
+                }}<span v-if="item.disabledReason" class="ml-2 text-sm">{{ item.disabledReason }}</span></span
               >
               <span v-if="item.group" class="shrink-0 text-sm text-ink-faint">{{ item.group }}</span>
               <kbd v-if="item.shortcut" class="shrink-0">{{ item.shortcut }}</kbd>

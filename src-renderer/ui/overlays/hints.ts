@@ -2,7 +2,7 @@ import { shallowRef } from 'vue';
 
 type Explained = HTMLElement | SVGElement;
 
-/** The hint on show: its text, and the element that it explains. */
+/** The visible hint: its text, and the element that it explains. */
 export interface Hint {
   readonly element: Explained;
   readonly text: string;
@@ -25,14 +25,14 @@ const CONTROLS = 'button, a, input, select, textarea, [role="option"]';
 export class Hints {
   readonly #shown = shallowRef<Hint | null>(null);
   readonly #changes = new MutationObserver(() => this.#keepUp());
-  /** What the pointer is over, whether its hint is on show or not. */
+  /** What the pointer is over, whether or not its hint is visible. */
   #under: Explained | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #closedAt = -Infinity;
   /** Whether the last key moved the focus. Otherwise something gave it back, such as a dialog that closed. */
   #isMoving = false;
 
-  /** The hint on show; null for none. Reactive. */
+  /** The visible hint; null for none. Reactive. */
   get shown(): Hint | null {
     return this.#shown.value;
   }

@@ -8,7 +8,7 @@ export interface PaletteItem {
   /** Whether it is one of many alike, which the palette lists only once something is typed. */
   readonly searchOnly?: boolean | undefined;
   /** Why it cannot be chosen now; null when it can. */
-  readonly hindrance?: string | null | undefined;
+  readonly disabledReason?: string | null | undefined;
 }
 
 /**

@@ -10,7 +10,7 @@ export interface Toast {
   readonly stays?: boolean;
 }
 
-const MOST = 4;
+const MAX_TOASTS = 4;
 const shown = shallowRef<readonly (Toast & { readonly id: number })[]>([]);
 let next = 0;
 
@@ -23,7 +23,7 @@ export const toasts = readonly(shown);
  */
 export function showToast(toast: Toast): void {
   const others = shown.value.filter(({ title, text }) => title !== toast.title || text !== toast.text);
-  const dropped = others.length < MOST ? null : (others.find(({ stays }) => !stays) ?? others[0]);
+  const dropped = others.length < MAX_TOASTS ? null : (others.find(({ stays }) => !stays) ?? others[0]);
   shown.value = [...others.filter((each) => each !== dropped), { ...toast, id: next++ }];
 }
 

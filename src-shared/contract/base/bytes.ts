@@ -5,8 +5,8 @@ import type { Base64 } from '../../base64';
 export const bytes = v.custom<Uint8Array>((input) => input instanceof Uint8Array);
 
 /**
- * The longest key that a window opens, in bytes: as long as Linux lets the path of a file be. A key can have a million bytes, and
- * a window would freeze for seconds over each.
+ * The longest key that a window opens, equal to Linux's PATH_MAX. A key can have a million bytes, which would freeze a
+ * window for seconds. Bytes.
  */
 export const MAX_PATH = 4096;
 
@@ -14,8 +14,8 @@ export const MAX_PATH = 4096;
 const BYTES_TYPE = 20;
 
 /**
- * Options of every link and handler: bytes travel as base64 over both transports. Each side brings its own fastest way
- * to convert them.
+ * Options for every oRPC link and handler: bytes travel as base64 over both transports. Each side brings its own
+ * fastest way to convert them.
  */
 export function wireWith({ toBase64, fromBase64 }: Base64) {
   const bytesSerializer = {

@@ -7,16 +7,16 @@ export const fileFailures = {
   DISK_FULL: v.object({ path: v.string() }),
   /** A file that keeps growing was stopped before it filled its disk. */
   DISK_NEARLY_FULL: v.object({ path: v.string() }),
-  /** The file system takes no writes: it was mounted so, or the system made it so after an error of the disk. */
+  /** The file system is read-only, because it was mounted that way or had a disk error. */
   DISK_READ_ONLY: v.object({ path: v.string() }),
   /** The system refused access. */
   NOT_PERMITTED: v.object({ path: v.string(), action: fileActions }),
   /**
-   * Something else stands at the path: a folder, pipe or device where a file has to be, a file where a folder has to be,
-   * or a link that leads in a circle.
+   * The path has the wrong type: a folder, pipe or device instead of a file, a file instead of a folder, or a symlink
+   * loop.
    */
   PATH_TAKEN: v.object({ path: v.string() }),
-  /** The system lets this process, or all processes together, open no more files. */
+  /** This process or the whole system has reached its limit of open files. */
   TOO_MANY_FILES: v.object({ path: v.string() }),
   /** Somebody deleted, replaced or truncated the file while it was being written. */
   FILE_DELETED: v.object({ path: v.string() }),

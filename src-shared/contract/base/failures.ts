@@ -21,12 +21,12 @@ const permittedRange = v.object({
 export type PermittedRange = v.InferOutput<typeof permittedRange>;
 
 /**
- * Every expected failure: a code with the data that its text needs. The engine throws them as `Failure`, the
- * contract carries them, and the renderer has a text for each that says what to do next.
+ * Every expected failure: a code with the data that its text needs. The engine throws them as `Failure`, the contract
+ * carries them, and the renderer has a text for each that says what to do next.
  *
- * The engine says nothing in words: reasons are codes, too. Paths and names are plain strings, shown as text; so is
- * `detail`, which is what the system, a library or a server says. An `action` that is a plain string is the name of a call
- * of etcd, such as Put.
+ * The engine sends no prose: reasons are codes too. Paths and names are plain strings, shown as text; so is `detail`,
+ * which is what the system, a library or a server says. An `action` that is a plain string is the name of a call of
+ * etcd, such as Put.
  */
 const single = {
   /** The input does not match the procedure. `field` is the path of the wrong field, '' for the whole input. */
@@ -76,17 +76,20 @@ const single = {
   /** No client of a playground can take that action now. */
   NO_CLIENT: v.object({}),
   TOO_MANY_CLIENTS: v.object({ limit: v.number() }),
-  /** The audience's link does not allow that call. */
+  /** The audience URL does not allow that call. */
   VIEW_ONLY: v.object({}),
   /** A line of a recording is wrong, or the file ends there too early. Lines count from 1. */
   RECORDING_DAMAGED: v.object({ path: v.string(), line: v.number() }),
-  /** The files make no protobuf schema, or it cannot be kept. `detail` is the parser's message; it and `file` may be empty. */
+  /**
+   * The files are not a valid protobuf schema, or it cannot be saved. `detail` is the parser's message; it and `file`
+   * may be empty.
+   */
   SCHEMA_REFUSED: v.object({
     why: v.picklist(['syntax', 'import', 'invalid', 'no-set', 'empty', 'unreadable', 'too-large', 'full']),
     file: v.string(),
     detail: v.string(),
   }),
-  /** The files make no recording. Nothing of them was kept. */
+  /** The files cannot be imported as a recording. Nothing was saved. */
   IMPORT_REFUSED: v.object({
     why: v.picklist([
       'no-json',
@@ -113,7 +116,7 @@ const single = {
    * way.
    */
   NO_LEADER: v.object({ endpoint: v.string() }),
-  /** etcd changes who its members are only while those that vote have been connected to each other for 5 s. */
+  /** etcd changes its membership only after the voters have been connected to each other for 5 s. */
   MEMBERS_NOT_CONNECTED: v.object({ endpoint: v.string() }),
   /**
    * The same, because of a member that is no node of ours: it was added elsewhere, and may never have been started. `member`
@@ -136,7 +139,7 @@ const single = {
   NOT_ETCD: v.object({ endpoint: v.string(), found: otherServer }),
   /** The etcd there is too old for that call. */
   TOO_OLD_FOR: v.object({ endpoint: v.string(), action: v.string() }),
-  /** The endpoint's answer is damaged, or is none that etcd gives. */
+  /** The endpoint's answer is malformed, or is not one that etcd would send. */
   ANSWER_UNREADABLE: v.object({ endpoint: v.string(), action: v.string(), reason: answerReason }),
   /** The endpoint's answer is larger than what is accepted, or unpacks to more. */
   ANSWER_TOO_LARGE: v.object({ endpoint: v.string(), action: v.string(), limitMib: v.number() }),
@@ -233,8 +236,8 @@ const single = {
   /** The watch does not bring what an alert's rule asks about: see `blindSpot`. */
   ALERT_BLIND: v.object({ spot: v.picklist(['unwatched', 'cannotCompare', 'deletedUnknown']) }),
   /**
-   * The user has more roles, or their roles more permissions or separate ranges of keys, than are looked into; or the keys
-   * in these take up more (`size`, in KiB).
+   * The user has more roles, permissions or separate key ranges than the app reads, or their keys are too large
+   * (`size`, in KiB).
    */
   TOO_MANY_GRANTS: v.object({
     user: v.string(),
@@ -242,7 +245,7 @@ const single = {
     count: v.number(),
     limit: v.number(),
   }),
-  /** The keys of a cluster, without their values, take up more than is kept. */
+  /** The cluster's keys, without their values, exceed the memory limit. */
   KEYS_TOO_LARGE: v.object({ limitMib: v.number() }),
   /** The window has the maximum number of streams open. */
   TOO_MANY_STREAMS: v.object({ limit: v.number() }),
@@ -271,7 +274,7 @@ const single = {
   HISTORY_UNSTEADY: v.object({}),
   /** A folder does not have the keys that the user confirmed, as after a restore. */
   COUNT_OUTDATED: v.object({}),
-  /** The user took back a write that was held, before any of it was sent. `action` is the call's name, such as Put. */
+  /** The user cancelled a held write before it was sent. `action` is the call's name, such as Put. */
   NOT_SENT: v.object({ action: v.string() }),
   /** A write waited for a leader until no endpoint answered any more. It was not sent. */
   WRITE_DROPPED: v.object({}),

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 
 /*
- * Why something failed, as codes with data: what the engine finds out itself is a `kind`, and the window has the words for
- * it. `detail` is what the system, a library or a server says; it is shown in their own words.
+ * Why something failed, as codes with data. The engine's own findings are a `kind`, which the window translates.
+ * `detail` is a message from the system, a library or a server, and is shown unchanged.
  */
 
 const said = v.object({ kind: v.literal('said'), detail: v.string() });
@@ -18,7 +18,7 @@ export const inputReason = v.variant('kind', [
   v.object({ kind: v.literal('no-port'), port: v.string() }),
   /** A number of revisions to keep has a unit. */
   v.object({ kind: v.literal('revisions-with-unit') }),
-  /** So many ports do not fit from the first one on. */
+  /** The range of ports would go past the last valid port. */
   v.object({ kind: v.literal('ports-do-not-fit'), count: v.number() }),
 ]);
 export type InputReason = v.InferOutput<typeof inputReason>;
@@ -45,7 +45,7 @@ export const connectionReason = v.variant('kind', [
 ]);
 export type ConnectionReason = v.InferOutput<typeof connectionReason>;
 
-/** What answers where etcd was looked for. */
+/** The kind of server that answered instead of etcd. */
 export const otherServer = v.variant('kind', [
   /** `line` is the first of its answer. */
   v.object({ kind: v.literal('web'), line: v.string() }),
@@ -55,7 +55,7 @@ export const otherServer = v.variant('kind', [
 ]);
 export type OtherServer = v.InferOutput<typeof otherServer>;
 
-/** Why a program is no etcd that can be run. */
+/** Why a program is not a usable etcd. */
 export const binaryReason = v.variant('kind', [
   v.object({ kind: v.literal('relative-path') }),
   v.object({ kind: v.literal('missing') }),
@@ -94,7 +94,7 @@ export const downloadReason = v.variant('kind', [
   v.object({ kind: v.literal('insecure-redirect'), url: v.string() }),
   /** Neither encrypted nor on this machine. */
   v.object({ kind: v.literal('insecure') }),
-  v.object({ kind: v.literal('redirects'), most: v.number() }),
+  v.object({ kind: v.literal('redirects'), max: v.number() }),
   v.object({ kind: v.literal('scheme'), scheme: v.string() }),
   v.object({ kind: v.literal('proxy-address') }),
   v.object({ kind: v.literal('proxy-scheme'), scheme: v.string(), proxy: v.string() }),
@@ -103,7 +103,7 @@ export const downloadReason = v.variant('kind', [
 ]);
 export type DownloadReason = v.InferOutput<typeof downloadReason>;
 
-/** Why an archive of etcd is not taken. `name` is of something in it. */
+/** Why an etcd archive is refused. `name` names an entry in it. */
 export const archiveReason = v.variant('kind', [
   v.object({ kind: v.literal('no-etcd') }),
   v.object({ kind: v.literal('too-many') }),
@@ -157,7 +157,7 @@ export const packageReason = v.variant('kind', [
 ]);
 export type PackageReason = v.InferOutput<typeof packageReason>;
 
-/** Why a PEM file of TLS is not taken. */
+/** Why a PEM file is refused. */
 export const pemReason = v.variant('kind', [
   v.object({ kind: v.literal('not-chosen') }),
   v.object({ kind: v.literal('missing') }),

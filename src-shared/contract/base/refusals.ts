@@ -41,7 +41,7 @@ export function isUnusable(code: FailureCode): boolean {
   return code === 'NO_LEADER' || isMisconfigured(code);
 }
 
-/** Whether a call that failed may have cost as much as a good one. In an outage, it has only waited. */
+/** Whether a failed call may have cost as much as a successful one. A call that failed in an outage has only waited. */
 export function mayHaveCost(code: FailureCode): boolean {
   return code === 'ANSWER_UNREADABLE' || code === 'ANSWER_TOO_LARGE' || code === 'ETCD_ERROR';
 }

@@ -1,5 +1,5 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import { median, print, until, wallClock } from '../measure';
 import { type Filled, KEYS, withFilled } from './filled';
 import { openKeys, SCREEN, text, WITHIN_MS } from './opened';

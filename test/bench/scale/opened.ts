@@ -1,7 +1,7 @@
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { follow } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
-import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { TreeView } from '../../../src-main/keys/tree/tree-view';
@@ -13,7 +13,7 @@ export const SCREEN = 50;
 
 export const text = (string: string): Uint8Array => new TextEncoder().encode(string);
 
-/** Opens a keyspace and its tree as the engine does for a window, and reads the rows in sight after each change. */
+/** Opens a keyspace and its tree as the engine does for a window, and reads the rows in view after each change. */
 export function openKeys(client: EtcdClient) {
   const parts = new DisposableStore();
   const keyspace = parts.add(new Keyspace(etcdSource(client, silentLog), silentLog));

@@ -1,8 +1,8 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import * as v from 'valibot';
-import { grpcOptions } from '../../../src-main/etcd/links/grpc-options';
-import { WIDEST_WINDOW } from '../../../src-main/etcd/links/http2/sessions';
+import { grpcOptions } from '../../../src-main/etcd/client/grpc-options';
+import { WIDEST_WINDOW } from '../../../src-main/etcd/client/http2/sessions';
 import { type Filled, KEYS } from './filled';
 
 /** Ten seconds of changes. */

@@ -19,7 +19,7 @@ const txn = promisify(client.makeUnaryRequest.bind(client, Txn.path, Txn.request
 const all = { key: Buffer.of(0), rangeEnd: Buffer.of(0), keysOnly: true };
 
 /** The peers' way takes a time that grows with the square of the keys, so it is stopped. Milliseconds. */
-const PATIENCE_MS = 60_000;
+const MAX_WAIT_MS = 60_000;
 
 /** Operations of a transaction, and transactions that are under way at once. */
 const [BATCH, WRITERS] = [500, 4];
@@ -65,7 +65,7 @@ const ways = {
   },
   /** Pages of 10,000 keys, decoded by proto-loader and kept as strings. No tree is made of them. */
   async peers() {
-    const [keys, end] = [[], performance.now() + PATIENCE_MS];
+    const [keys, end] = [[], performance.now() + MAX_WAIT_MS];
     for (let key = all.key; performance.now() < end;) {
       const { kvs, more } = await range(Range.responseDeserialize, { ...all, key, limit: 10_000 });
       for (const kv of kvs) keys.push(kv.key.toString());

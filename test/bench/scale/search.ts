@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { SearchQuery } from '@shared/contract/search';
-import { asBuffer } from '../../../src-main/base/memory/buffer';
+import { asBuffer } from '../../../src-main/base/bytes/buffer';
 import { fuzzyKeys } from '../../../src-main/keys/search/fuzzy';
 import { openSearches, outcomeOf } from '../../support/keys/searches';
 import { median, print, until } from '../measure';

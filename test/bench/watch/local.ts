@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { silentLog } from '../../../src-main/base/log';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { e2eHost, launch } from '../../support/app/app';
 import { nodesIn } from '../../support/app/cluster-record';
 import { TestHome } from '../../support/app/home';

@@ -18,7 +18,7 @@ const KILL_EVERY_MS = 30_000;
 const DEAD_MS = 3000;
 /** A minute of history at the usual rate. */
 const KEPT_REVISIONS = 3000;
-const ROWS_IN_SIGHT = 40;
+const VISIBLE_ROWS = 40;
 
 /**
  * Watches a cluster of three for ten minutes of steady load, with "keep all" on and the end of the log followed as a
@@ -112,7 +112,7 @@ async function followLog({ watch: { log } }: Client, watch: string): Promise<voi
   const signal = AbortSignal.timeout(SOAK_MS);
   try {
     for await (const { view, length } of await log.open({ watch, ...everything }, { signal }))
-      await log.rows({ view, from: Math.max(0, length - ROWS_IN_SIGHT), to: length });
+      await log.rows({ view, from: Math.max(0, length - VISIBLE_ROWS), to: length });
   } catch (error) {
     if (!signal.aborted) throw error;
   }

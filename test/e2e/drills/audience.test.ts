@@ -21,7 +21,7 @@ async function clientOf(url: string) {
   onTestFinished(() => socket.terminate());
   return clientOver(socket);
 }
-const audienceLink = async () => (await (await clientOf(app.server.url)).app.audienceLink()) ?? '';
+const audienceUrl = async () => (await (await clientOf(app.server.url)).app.audienceUrl()) ?? '';
 
 function pathsIn(router: object): readonly (readonly string[])[] {
   if (isContractProcedure(router)) return [[]];
@@ -31,7 +31,7 @@ function pathsIn(router: object): readonly (readonly string[])[] {
 }
 
 it('the engine refuses the audience everything but a look at local clusters', async () => {
-  const link = await audienceLink();
+  const link = await audienceUrl();
   const client = await clientOf(link);
   const open: string[] = [];
   for (const path of pathsIn(contract)) {
@@ -56,7 +56,7 @@ it('the engine refuses the audience everything but a look at local clusters', as
 it('the audience is not told that nothing is presented before the engine has answered', async () => {
   const audience = await app.page.context().newPage();
   await audience.routeWebSocket(/rpc/, () => undefined);
-  await audience.goto(await audienceLink());
+  await audience.goto(await audienceUrl());
   await audience.getByText('Loading the presentation…').waitFor();
   expect(await audience.getByText('Waiting for the presenter').count()).toBe(0);
 });
@@ -64,7 +64,7 @@ it('the audience is not told that nothing is presented before the engine has ans
 it('the audience sees what is presented, also in the presenter’s own browser', async () => {
   const { page } = app;
   const audience = await page.context().newPage();
-  await audience.goto(await audienceLink());
+  await audience.goto(await audienceUrl());
   await audience.getByText('Waiting for the presenter').waitFor();
   await page.reload();
   const view = new ClusterView(page);

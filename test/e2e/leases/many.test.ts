@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { type App, launch } from '../../support/app/app';
 import { TestHome } from '../../support/app/home';
 import { hasFocus, Keyboard } from '../../support/app/keyboard';

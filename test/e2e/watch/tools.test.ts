@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { putOperation, txn } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { type App, launch } from '../../support/app/app';
 import { TestHome } from '../../support/app/home';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';

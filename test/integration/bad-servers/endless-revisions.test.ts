@@ -6,7 +6,7 @@ import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { until } from '../../support/until';
 

@@ -2,7 +2,7 @@ import type { ClientDuplexStream } from '@grpc/grpc-js';
 import { Duplex } from 'node:stream';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { type WatchRequest, WatchRequestSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdStream } from '../../../src-main/etcd/links/stream';
+import { EtcdStream } from '../../../src-main/etcd/client/stream';
 
 const MESSAGES = 100;
 

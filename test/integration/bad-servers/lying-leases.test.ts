@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { leaseTimeToLive } from '../../../src-main/etcd/calls/lease';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { KeyCounter } from '../../../src-main/leases/key-counter';
 import { leaseSource } from '../../../src-main/leases/source';
 import { TrackedLease } from '../../../src-main/leases/tracked-lease';

@@ -4,7 +4,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { KV, RangeRequestSchema, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { countWhile } from '../../../src-main/keys/tree/outline/sums';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
@@ -15,10 +15,10 @@ import { until } from '../../support/until';
 const text = (value: string) => new TextEncoder().encode(value);
 const header = { memberId: 1n, clusterId: 1n, revision: 5n };
 
-const MOST = 2 ** 30;
+const MAX = 2 ** 30;
 const keyOf = (n: number) => `k${String(n).padStart(12, '0')}`;
 /** How many of those keys come before `key`. */
-const rank = (key: Uint8Array) => countWhile(MOST, (n) => Buffer.compare(text(keyOf(n)), key) < 0);
+const rank = (key: Uint8Array) => countWhile(MAX, (n) => Buffer.compare(text(keyOf(n)), key) < 0);
 
 /** A page of the keys from the one with that number on, by hand: a million of them take the encoder seconds. */
 function page(from: number, limit: number, count: number, more = true): Uint8Array {
@@ -123,7 +123,7 @@ describe('a server without an end of its keys', () => {
     const { server, client, keyspace, phase } = await keysOf((reply, request) => {
       const { key, rangeEnd, limit } = fromBinary(RangeRequestSchema, request);
       const from = rank(key);
-      const count = (rangeEnd[0] ? rank(rangeEnd) : MOST) - from;
+      const count = (rangeEnd[0] ? rank(rangeEnd) : MAX) - from;
       reply.send(page(from, Math.min(Number(limit), count), count, count > limit));
       reply.end();
     });

@@ -6,10 +6,10 @@ import { KV, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
 import { Watch, WatchRequestSchema, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { WatchSession, type WatchGap } from '../../../src-main/etcd/watch/watch';
-import { LeaseBook } from '../../../src-main/leases/lease-book';
+import { LeaseTracker } from '../../../src-main/leases/lease-tracker';
 import { leaseSource } from '../../../src-main/leases/source';
 import { MemberObserver } from '../../../src-main/members/observer';
 import { Keyspace } from '../../../src-main/keys/keyspace';
@@ -105,7 +105,7 @@ describe('a faulty server', () => {
         answering(encoded(Lease.method.leaseTimeToLive.output, { TTL: 500n, grantedTTL: 600n })),
       ],
     );
-    const book = new LeaseBook({ source: leaseSource(() => client), clock: () => performance.now() });
+    const book = new LeaseTracker({ source: leaseSource(() => client), clock: () => performance.now() });
     ends.push(() => book.dispose());
     await until('the leases are listed', () => book.phase.value.kind === 'live');
     expect([book.status.count, book.leases.size]).toEqual([150_000, 100_000]);

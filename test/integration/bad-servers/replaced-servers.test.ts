@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
 import { remoteOf } from '../../support/etcd/remote';
 

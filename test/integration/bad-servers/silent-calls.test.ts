@@ -7,8 +7,8 @@ import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Watch } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { untilFreed } from '../../support/garbage';
@@ -130,7 +130,7 @@ it('a server that drops each connection is not dialled again for each call', asy
 it('a member that refuses every call still tells its round trip, so that a hang is noticed in time', async () => {
   const refuse: Lie = (reply) => reply.end({ code: 7, message: 'etcdserver: permission denied' });
   const { channel } = await clientOf(await LyingServer.start([[KV.method.range, refuse]])).pick({});
-  const heard = vi.spyOn(channel.patience, 'heard');
+  const heard = vi.spyOn(channel.timeouts, 'heard');
   await expect(channel.unary(KV.method.range, { key })).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
   expect(heard).toHaveBeenCalledOnce();
 });
@@ -145,7 +145,7 @@ it('the answers to other calls do not stretch the deadline of one that gets none
   );
   const reading = setInterval(() => void range(client, { key }).catch(() => undefined), 50);
   onTestFinished(() => clearInterval(reading));
-  await expect(put(client, { key }, { deadlineMs: 1000, stretches: true })).rejects.toMatchObject({
+  await expect(put(client, { key }, { deadlineMs: 1000, extendsDeadline: true })).rejects.toMatchObject({
     code: 'OUTCOME_UNKNOWN',
   });
 });

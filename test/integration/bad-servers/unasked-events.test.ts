@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { type WatchListener, WatchSession } from '../../../src-main/etcd/watch/watch';
 import { encoded, LyingServer } from '../../support/etcd/lying-server';
 import { kept } from '../../support/for-test';

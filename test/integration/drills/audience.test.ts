@@ -5,14 +5,14 @@ import { localArea } from '../../../src-main/local/area';
 import { implementer } from '../../../src-main/rpc/implementer';
 import { callContext } from '../../../src-main/rpc/open-streams';
 import { headlessHost } from '../../../src-main/serve/host';
-import { withGround } from '../../support/drills';
+import { withServices } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, plan } from '../../support/local-clusters';
 
 describe.each(etcdFolders().slice(-1))('on etcd $version', (etcd) => {
   it('the audience gets neither the flags of a cluster nor the log of a node that ended', () =>
-    withGround(etcd, async (ground) => {
-      const { clusters } = ground;
+    withServices(etcd, async (services) => {
+      const { clusters } = services;
       const one = plan(1);
       const id = await clusters.create({
         ...one,
@@ -22,7 +22,7 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', (etcd) => {
       await clusters.killNode(id, 'n1');
       await allNodes(clusters, id, 'crashed');
       const { watch } = localArea(
-        { ...ground, host: headlessHost('', false) },
+        { ...services, host: headlessHost('', false) },
         implementer(silentLog).local,
       ).router;
       const seen = async (isAudience: boolean) => {

@@ -4,18 +4,18 @@ import { WORKLOAD_PREFIX } from '@shared/contract/workload';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { perform } from '../../../src-main/drills/actions';
 import { Drill } from '../../../src-main/drills/drill';
-import { Subject, succeeds } from '../../../src-main/drills/subject';
+import { DrillCluster, succeeds } from '../../../src-main/drills/drill-cluster';
 import { deleteRange, put, range } from '../../../src-main/etcd/calls/kv';
 import { revokeLease } from '../../../src-main/etcd/calls/lease';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
-import type { Ground } from '../../../src-main/ground';
+import type { EngineServices } from '../../../src-main/services';
 import { presentRevision } from '../../../src-main/members/alarm-steps';
 import { Timeline } from '../../../src-main/timeline/timeline';
 import { contradictionsIn } from '../../../src-main/workload/check';
 import type { HistoryLine } from '../../../src-main/workload/history';
 import { isLinearizable } from '../../../src-main/workload/search';
 import { openWorkloads } from '../../../src-main/workload/workloads';
-import { runDrill, scriptOf, withGround } from '../../support/drills';
+import { runDrill, scriptOf, withServices } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, leader, nodeOf, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
@@ -26,12 +26,12 @@ const doing = async (...actions: DrillAction[]) => ({
 });
 
 /** Starts a drill step by step, and acts as another client of its cluster before the first step. */
-async function waitingDrill(ground: Ground, script: DrillScript) {
-  const drill = new Drill({ script, nodes: 3, etcdPath: null, isStepwise: true }, ground);
+async function waitingDrill(services: EngineServices, script: DrillScript) {
+  const drill = new Drill({ script, nodes: 3, etcdPath: null, isStepwise: true }, services);
   const deadline = { deadlineMs: 60_000 };
   await until('it waits', () => drill.state.value.phase.kind === 'waiting', deadline);
   const connection = { kind: 'local', cluster: drill.state.value.cluster?.id ?? '' } as const;
-  const workload = ground.workloads.get(connection);
+  const workload = services.workloads.get(connection);
   const step = () => {
     drill.next(drill.state.value.step);
     return drill.state.value.phase.kind === 'ended' && drill.state.value.phase;
@@ -39,7 +39,7 @@ async function waitingDrill(ground: Ground, script: DrillScript) {
   return {
     drill,
     workload,
-    client: ground.connections.client(connection),
+    client: services.connections.client(connection),
     prefix: `${WORKLOAD_PREFIX}${workload.state.value.run?.id ?? ''}/`,
     finish: () => until('the drill has ended', step, deadline),
   };
@@ -47,7 +47,7 @@ async function waitingDrill(ground: Ground, script: DrillScript) {
 
 describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 }, (etcd) => {
   it('both checkers refuse a serializable read from a member that is cut off', () =>
-    withGround(etcd, async ({ clusters, connections }) => {
+    withServices(etcd, async ({ clusters, connections }) => {
       const id = await clusters.create(plan(3));
       await allNodes(clusters, id, 'up');
       const leading = nodeOf(clusters, id, await leader(clusters, id));
@@ -86,9 +86,9 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it('a drill stops at what it expects in vain, and is not held', () =>
-    withGround(etcd, async (ground) => {
+    withServices(etcd, async (services) => {
       const { report, notes } = await runDrill(
-        ground,
+        services,
         await doing({ expect: 'no-writes' }, { kill: 'leader' }),
         3,
       );
@@ -97,17 +97,17 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it('a drill fails after a minute in which its workload reaches nobody', () =>
-    withGround(etcd, async (ground) => {
+    withServices(etcd, async (services) => {
       const workloads = openWorkloads({
-        ...ground,
+        ...services,
         connections: {
-          client: (to) => ground.connections.client(to),
+          client: (to) => services.connections.client(to),
           accessToAll: () => Promise.resolve({ endpoints: ['http://127.0.0.1:1'], user: null, tls: null }),
         },
       });
       onTestFinished(() => workloads.dispose());
       const order = { script: await doing({ heal: 'all' }), nodes: 1, etcdPath: null, isStepwise: false };
-      const drill = new Drill(order, { ...ground, workloads });
+      const drill = new Drill(order, { ...services, workloads });
       const { id } = await until('it has a cluster', () => drill.state.value.cluster);
       const { state } = workloads.get({ kind: 'local', cluster: id });
       await until('the workload has begun', () => state.value.run?.figures);
@@ -123,9 +123,9 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it('a report has no character that controls a terminal or reorders text', () =>
-    withGround(etcd, async (ground) => {
+    withServices(etcd, async (services) => {
       const title = 'a\u009b\u202e😀';
-      const { drill } = await runDrill(ground, { ...(await doing({ heal: 'all' })), title }, 3);
+      const { drill } = await runDrill(services, { ...(await doing({ heal: 'all' })), title }, 3);
       const json = drill.report('json') ?? '';
       expect(json).toMatch(/^[\n -~]+$/);
       expect(JSON.parse(json)).toMatchObject({ title });
@@ -134,9 +134,9 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it('a drill neither reports nor stops a workload that the user started in place of its own', () =>
-    withGround(etcd, async (ground) => {
+    withServices(etcd, async (services) => {
       const script = await doing({ heal: 'all' });
-      const { drill, workload, finish } = await waitingDrill(ground, script);
+      const { drill, workload, finish } = await waitingDrill(services, script);
       await workload.stop();
       await workload.start({ ...script.workload, minutes: 5, endpoints: null });
       expect(await finish()).toMatchObject({ report: { operations: { tried: null, lost: null } } });
@@ -148,8 +148,8 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     ['does not blame etcd for what another client writes and deletes', false],
     ['says that a lease that ended early may have been revoked', true],
   ])('a drill %s', (_, revokes) =>
-    withGround(etcd, async (ground) => {
-      const { drill, client, prefix, finish } = await waitingDrill(ground, await doing({ heal: 'all' }));
+    withServices(etcd, async (services) => {
+      const { drill, client, prefix, finish } = await waitingDrill(services, await doing({ heal: 'all' }));
       await put(client, { key: Buffer.from(`${prefix}k-mine`), value: Buffer.from('0-1 .., edited') });
       const own = { key: Buffer.from(`${prefix}k0`), rangeEnd: Buffer.from(`${prefix}k:`), limit: 1n };
       const written = await until('it has written', async () => (await range(client, own)).kvs[0]);
@@ -172,11 +172,11 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
   );
 
   it('a drill decides nothing when another client deletes its keys and the history is compacted', () =>
-    withGround(etcd, async (ground) => {
+    withServices(etcd, async (services) => {
       const usual = await doing({ database: 'compact' });
       // Among so many keys, later writes bring back next to none.
       const script = { ...usual, workload: { ...usual.workload, keys: 10_000 } };
-      const { drill, client, prefix, finish } = await waitingDrill(ground, script);
+      const { drill, client, prefix, finish } = await waitingDrill(services, script);
       const key = Buffer.from(`${prefix}k`);
       await until(
         'keys are deleted',
@@ -187,12 +187,12 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it('all fills of a drill share one limit, and say when they reach it', () =>
-    withGround(etcd, async ({ clusters, connections }) => {
+    withServices(etcd, async ({ clusters, connections }) => {
       const id = await clusters.create(plan(1));
       await allNodes(clusters, id, 'up');
       const client = connections.client({ kind: 'local', cluster: id });
       const { signal } = new AbortController();
-      const subject = new Subject(id, clusters, client, new Timeline(), signal, 1);
+      const subject = new DrillCluster(id, clusters, client, new Timeline(), signal, 1);
       const before = await presentRevision(client, { signal });
       for (let fill = 0; fill < 2; fill++)
         await expect(perform({ database: 'fill' }, subject).next()).rejects.toMatchObject({
@@ -203,8 +203,8 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it('a drill names the node that it lacks', () =>
-    withGround(etcd, async (ground) => {
-      await expect(runDrill(ground, await doing({ kill: 'n7' }), 3)).rejects.toThrow(/DRILL_NO_TARGET.*n7/);
+    withServices(etcd, async (services) => {
+      await expect(runDrill(services, await doing({ kill: 'n7' }), 3)).rejects.toThrow(/DRILL_NO_TARGET.*n7/);
     }));
 
   it.each([
@@ -212,10 +212,10 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     ['the app keeps the cluster of a drill that the user has renamed', 'quit', 'mine', ['mine']],
     ['a drill keeps its cluster when the user has renamed it', 'close', 'mine', ['mine']],
   ] as const)('closing %s', (_, end, name, left) =>
-    withGround(etcd, async (ground) => {
-      const { clusters } = ground;
+    withServices(etcd, async (services) => {
+      const { clusters } = services;
       const order = { script: await doing({ heal: 'all' }), nodes: 3, etcdPath: null, isStepwise: true };
-      const drill = new Drill(order, ground);
+      const drill = new Drill(order, services);
       const { id } = await until('it has a cluster', () => drill.state.value.cluster, { deadlineMs: 60_000 });
       if (name !== null) await clusters.rename(id, name);
       await drill[end]();
@@ -224,31 +224,31 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
   );
 
   it('a report says that the user changed the cluster during the drill', () =>
-    withGround(etcd, async (ground) => {
-      const { drill, finish } = await waitingDrill(ground, await doing({ heal: 'all' }));
-      await ground.clusters.addNode(drill.state.value.cluster?.id ?? '', false);
+    withServices(etcd, async (services) => {
+      const { drill, finish } = await waitingDrill(services, await doing({ heal: 'all' }));
+      await services.clusters.addNode(drill.state.value.cluster?.id ?? '', false);
       await finish();
       expect(drill.report('md')).toContain(`was changed to 4 nodes of etcd ${etcd.version}`);
     }));
 
   it('a drill offers no next step once its cluster is deleted', () =>
-    withGround(etcd, async (ground) => {
-      const { drill } = await waitingDrill(ground, await doing({ heal: 'all' }));
+    withServices(etcd, async (services) => {
+      const { drill } = await waitingDrill(services, await doing({ heal: 'all' }));
       const { id = '', name = '' } = drill.state.value.cluster ?? {};
-      await ground.clusters.remove(id, name);
+      await services.clusters.remove(id, name);
       await drill.ended;
       expect(drill.state.value.phase).toMatchObject({ kind: 'failed', failure: { code: 'NOT_FOUND' } });
     }));
 
   it.each(['preparing', 'waiting'])('a drill that is closed while %s leaves nothing', (phase) =>
-    withGround(etcd, async (ground) => {
+    withServices(etcd, async (services) => {
       const drill = new Drill(
         { script: await doing({ pause: 'leader' }), nodes: 3, etcdPath: null, isStepwise: true },
-        ground,
+        services,
       );
       await until(phase, () => drill.state.value.phase.kind === phase, { deadlineMs: 60_000 });
       await drill.close();
-      expect(ground.clusters.state.value.clusters).toEqual([]);
+      expect(services.clusters.state.value.clusters).toEqual([]);
     }),
   );
 });

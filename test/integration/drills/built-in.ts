@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Cluster } from '@shared/contract/local';
 import type { Fact } from '@shared/contract/stories';
 import { expect, it } from 'vitest';
-import { electionsIn, runDrill, scriptOf, timeIn, withGround } from '../../support/drills';
+import { electionsIn, runDrill, scriptOf, timeIn, withServices } from '../../support/drills';
 import { type EtcdFolder, etcdFolders } from '../../support/etcd/etcd';
 
 /** What the stories of a drill must tell. */
@@ -45,11 +45,11 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
     `${id} holds its promises on ${nodes} nodes of etcd $version`,
     { timeout: 240_000 },
     (etcd) =>
-      withGround(
+      withServices(
         etcd,
-        async (ground) => {
+        async (services) => {
           const script = await scriptOf(id);
-          const { drill, report, notes, timeline, cluster } = await runDrill(ground, script, nodes);
+          const { drill, report, notes, timeline, cluster } = await runDrill(services, script, nodes);
           expect(report.outcome, drill.report('md') ?? '').toBe('held');
           expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
           const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
@@ -68,7 +68,7 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
                 linearizable: note.running > nodes / 2,
               });
           await drill.close();
-          expect(ground.clusters.state.value.clusters).toEqual([]);
+          expect(services.clusters.state.value.clusters).toEqual([]);
         },
         { isBuilt: id === 'patterns' },
       ),

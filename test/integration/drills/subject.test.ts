@@ -1,12 +1,12 @@
 import type { DrillAction } from '@shared/contract/drill-script';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../../src-main/base/failure';
-import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import { orCancelled } from '../../../src-main/etcd/signals';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { Timeline } from '../../../src-main/timeline/timeline';
 import { perform } from '../../../src-main/drills/actions';
-import { Subject } from '../../../src-main/drills/subject';
+import { DrillCluster } from '../../../src-main/drills/drill-cluster';
 
 /** A healthy cluster in which the minute that a drill waits passes at once. */
 async function healthy() {
@@ -24,7 +24,7 @@ async function healthy() {
     startNode: () => Promise.resolve(),
   } as unknown as LocalClusters;
   const client = { callAt: () => Promise.resolve(), call: () => Promise.resolve() } as unknown as EtcdClient;
-  const subject = new Subject('c', clusters, client, new Timeline(), new AbortController().signal);
+  const subject = new DrillCluster('c', clusters, client, new Timeline(), new AbortController().signal);
   await subject.expect('healthy');
   return { subject, nodes, members, act: (action: DrillAction) => perform(action, subject).next() };
 }

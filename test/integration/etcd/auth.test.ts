@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import {
   ALL_KEYS,

@@ -1,8 +1,8 @@
 import type { Server, Socket } from 'node:net';
 import { createServer } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { EtcdChannel } from '../../../src-main/etcd/links/channel';
-import { REFUSED_REST_MS } from '../../../src-main/etcd/links/dials/failed-dials';
+import { EtcdChannel } from '../../../src-main/etcd/client/channel';
+import { REFUSED_REST_MS } from '../../../src-main/etcd/client/dials/failed-dials';
 import { pause } from '../../../src-main/base/live';
 import { memberList } from '../../../src-main/etcd/calls/cluster';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';

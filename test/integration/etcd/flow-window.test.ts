@@ -4,8 +4,8 @@ import * as v from 'valibot';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { WIDEST_WINDOW } from '../../../src-main/etcd/links/http2/sessions';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { WIDEST_WINDOW } from '../../../src-main/etcd/client/http2/sessions';
 
 afterEach(() => vi.restoreAllMocks());
 

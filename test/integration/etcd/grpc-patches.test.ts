@@ -19,9 +19,9 @@ import { StreamDecoder } from '@grpc/grpc-js/build/src/stream-decoder';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
-import { EtcdChannel, type EtcdChannelOptions } from '../../../src-main/etcd/links/channel';
-import { ON_SESSION } from '../../../src-main/etcd/links/grpc-patches';
-import { Wire } from '../../../src-main/etcd/links/wire';
+import { EtcdChannel, type EtcdChannelOptions } from '../../../src-main/etcd/client/channel';
+import { ON_SESSION } from '../../../src-main/etcd/client/grpc-patches';
+import { GrpcConnection } from '../../../src-main/etcd/client/grpc-connection';
 import { direct } from '../../../src-main/etcd/route';
 import { openSecurity } from '../../../src-main/etcd/tls/security';
 import { bundleEngine } from '../../support/engine-process';
@@ -130,9 +130,9 @@ it.each(['http', 'https'])(
   async (scheme) => {
     const { address, sockets } = await hungServer();
     const options = { security: openSecurity(), route: direct, readOnly: false, dialMs: 200, pingMs: 5000 };
-    const wire = new Wire(`${scheme}://${address}`, options);
+    const wire = new GrpcConnection(`${scheme}://${address}`, options);
     onTestFinished(() => wire.dispose());
-    const fields = { token: null, needsLeader: false, deadlineMs: 10_000, stretches: false };
+    const fields = { token: null, needsLeader: false, deadlineMs: 10_000, extendsDeadline: false };
     const call = () =>
       new Promise((resolve) =>
         wire.unary(status, create(status.input), fields, (error) => resolve(error?.details)),
@@ -199,7 +199,7 @@ it('limitAnswers: an answer above the limit of its call is refused before it is 
   const channel = channelTo(
     (await grpcServer([[KV.method.range, (reply) => reply.announce(1001)]])).endpoint,
   );
-  await expect(channel.unary(KV.method.range, {}, { mostBytes: 1000 })).rejects.toMatchObject({
+  await expect(channel.unary(KV.method.range, {}, { maxBytes: 1000 })).rejects.toMatchObject({
     data: { reason: { kind: 'too-large' } },
   });
 });

@@ -3,7 +3,7 @@ import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
-import { EtcdChannel } from '../../../src-main/etcd/links/channel';
+import { EtcdChannel } from '../../../src-main/etcd/client/channel';
 import { hiddenAlarmAt } from '../../../src-main/members/hidden-alarm';
 import { MemberObserver } from '../../../src-main/members/observer';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';

@@ -2,12 +2,12 @@ import { fromBinary } from '@bufbuild/protobuf';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
-import { Breather } from '../../../src-main/base/pace/slices';
+import { EventLoopYielder } from '../../../src-main/base/scheduling/slices';
 import { deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { type Event, Event_EventType } from '../../../src-main/etcd/gen/mvcc_pb';
 import { Watch, WatchRequestSchema, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { LoggedWatch } from '../../../src-main/watch/logged-watch';
@@ -31,7 +31,7 @@ const clientOf = (endpoints: readonly string[]) => store.add(new EtcdClient({ en
 
 /** Ends each slice of work at its first check of the clock, so that the slices are the same on any machine. */
 function useShortestSlices(): void {
-  const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+  const isDue = vi.spyOn(EventLoopYielder.prototype, 'isDue', 'get').mockReturnValue(true);
   onTestFinished(() => isDue.mockRestore());
 }
 
@@ -105,14 +105,14 @@ describe(`a revision of ${KEYS} events`, () => {
     ['parts', parts],
   ])('in %s arrives whole and in order, and is read and delivered in slices', async (_, responses) => {
     useShortestSlices();
-    const breathe = vi.spyOn(Breather.prototype, 'breathe');
-    onTestFinished(() => breathe.mockRestore());
+    const yieldNow = vi.spyOn(EventLoopYielder.prototype, 'yieldNow');
+    onTestFinished(() => yieldNow.mockRestore());
     const watch = await watched((reply) => {
       for (const response of [...responses, afterwards]) reply.send(response);
     });
     /** The slices in which events were delivered, by their number. */
     const slices = new Set<number>();
-    watch.onEvents(() => slices.add(breathe.mock.calls.length));
+    watch.onEvents(() => slices.add(yieldNow.mock.calls.length));
     await until('all is there', () => watch.session.revision === 7n);
     expect(watch.got).toEqual([...all, 'after']);
     const [slicesOfReading] = slices;

@@ -2,7 +2,7 @@ import { fromBinary } from '@bufbuild/protobuf';
 import { afterEach, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { KV, RangeRequestSchema } from '../../../src-main/etcd/gen/kv_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { get, isAt, put } from '../../../src-main/keys/edits';
 import { encoded, LyingServer } from '../../support/etcd/lying-server';
 

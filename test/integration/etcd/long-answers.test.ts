@@ -4,7 +4,7 @@ import { pause } from '../../../src-main/base/live';
 import { silentLog } from '../../../src-main/base/log';
 import { put, range } from '../../../src-main/etcd/calls/kv';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { readKeys } from '../../../src-main/etcd/watch/mirror';
 import { getAtMember } from '../../../src-main/keys/edits';
 import { scan } from '../../../src-main/keys/source/scan';
@@ -49,7 +49,7 @@ describe.concurrent('past its deadline', () => {
     const read = vi.spyOn(client, 'call');
     const { value: page } = await scan(client, [{ key, rangeEnd: Buffer.from('a0') }], test).next();
     test.expect(page?.kvs[0]?.value).toHaveLength(BYTES);
-    test.expect(read.mock.calls.map(([, , options]) => options?.stretches)).toEqual([true]);
+    test.expect(read.mock.calls.map(([, , options]) => options?.extendsDeadline)).toEqual([true]);
   });
 
   it('a write goes on while the old value arrives', async (test) => {

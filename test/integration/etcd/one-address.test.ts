@@ -5,9 +5,9 @@ import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
-import { EtcdChannel } from '../../../src-main/etcd/links/channel';
-import { identify } from '../../../src-main/etcd/links/identify';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdChannel } from '../../../src-main/etcd/client/channel';
+import { identify } from '../../../src-main/etcd/client/identify';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { countPrefix, getAtMember, removePrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { leaseSource } from '../../../src-main/leases/source';
@@ -44,7 +44,8 @@ it.each([
 ])('a load balancer in front of two clusters %s blocks writes', async (_, flags, secondKeys) => {
   const { store, second, proxy, client } = await start(flags, 5, secondKeys);
   const observer = store.add(new EtcdChannel(proxy.url, { lineage: client.lineage }));
-  const poll = () => observer.unary(Maintenance.method.status, {}).then(() => client.lineage.sights.isMixed);
+  const poll = () =>
+    observer.unary(Maintenance.method.status, {}).then(() => client.lineage.clusterIdentity.isMixed);
   await poll();
   proxy.balanceTo(second.port);
   await client.check();
@@ -134,15 +135,15 @@ it('nothing that was confirmed is done in another history of the same cluster ID
   for (const each of [first, second]) await grantLease(each.client, { ttl: 600, id: 7n });
   const confirmed = await countPrefix(client, folder);
   const leases = leaseSource(() => client);
-  const meant = leases.present();
+  const expected = leases.present();
   await put(client, { key: Buffer.from('later'), value: Buffer.from('') });
   proxy.redirect(second.port);
   const again = await countPrefix(client, folder);
 
   const refused = { code: 'OTHER_CLUSTER' };
   await expect(removePrefix(client, folder, confirmed)).rejects.toMatchObject(refused);
-  await expect(leases.keepAlive(7n, undefined, meant)).rejects.toMatchObject(refused);
-  await expect(leases.revoke(7n, undefined, meant)).rejects.toMatchObject(refused);
+  await expect(leases.keepAlive(7n, undefined, expected)).rejects.toMatchObject(refused);
+  await expect(leases.revoke(7n, undefined, expected)).rejects.toMatchObject(refused);
   expect(await removePrefix(client, folder, again)).toMatchObject({ deleted: 3 });
 });
 

@@ -6,7 +6,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteRange, getKey, put } from '../../../src-main/etcd/calls/kv';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import * as edits from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { etcdFolders, twin } from '../../support/etcd/etcd';

@@ -4,7 +4,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { WatchCreateRequest_FilterType } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { type WatchRange, WatchSession } from '../../../src-main/etcd/watch/watch';
 import { firstEtcd, startCluster, twin } from '../../support/etcd/etcd';
 import { startProxy } from '../../support/etcd/proxies';

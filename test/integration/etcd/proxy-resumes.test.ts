@@ -6,8 +6,8 @@ import { compact, deleteRange, put, range } from '../../../src-main/etcd/calls/k
 import { Auth } from '../../../src-main/etcd/gen/auth_pb';
 import { RangeRequestSchema } from '../../../src-main/etcd/gen/kv_pb';
 import { WatchCreateRequest_FilterType } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { ProxyHistory } from '../../../src-main/etcd/watch/proxy-history';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { etcdFolders, firstEtcd, isLast, twin } from '../../support/etcd/etcd';

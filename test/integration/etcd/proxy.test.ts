@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { MemberObserver } from '../../../src-main/members/observer';
 import { RunningNodes } from '../../../src-main/workload/running-nodes';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';

@@ -4,9 +4,9 @@ import { deleteRange, getKey, put, putOperation, rangeOperation, txn } from '../
 import { grantLease, keepAliveOnce, revokeLease } from '../../../src-main/etcd/calls/lease';
 import { alarms } from '../../../src-main/etcd/calls/maintenance';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
-import { EtcdChannel } from '../../../src-main/etcd/links/channel';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdChannel } from '../../../src-main/etcd/client/channel';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { until } from '../../support/until';

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { type Identity, openCredentials } from '../../../src-main/etcd/links/credentials';
-import type { Place, Route } from '../../../src-main/etcd/route';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { type Identity, openCredentials } from '../../../src-main/etcd/client/credentials';
+import type { HostPort, Route } from '../../../src-main/etcd/route';
 import { systemTls } from '../../../src-main/etcd/tls/security';
 import { MemberObserver } from '../../../src-main/members/observer';
 import { startTlsCluster, type TlsCluster } from '../../support/etcd/secured';
@@ -21,8 +21,8 @@ const value = Uint8Array.of(2);
 const open = new Set<{ dispose(): void | Promise<void> }>();
 let folder: string;
 let secured: TlsCluster;
-let plainPlace: Place;
-let tlsPlace: Place;
+let plainPlace: HostPort;
+let tlsPlace: HostPort;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorate-route-'));
@@ -39,12 +39,12 @@ afterEach(async () => {
   open.clear();
 });
 
-function placeOf(url: string): Place {
+function placeOf(url: string): HostPort {
   const { hostname, port } = new URL(url);
   return { host: hostname, port: Number(port) };
 }
 
-function detour(place: () => Place): Route & { readonly asked: string[] } {
+function detour(place: () => HostPort): Route & { readonly asked: string[] } {
   const asked: string[] = [];
   const find = (endpoint: { readonly host: string; readonly port: number }) => {
     asked.push(`${endpoint.host}:${endpoint.port}`);

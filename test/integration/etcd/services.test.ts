@@ -31,8 +31,8 @@ import {
   revokeRole,
   userRoles,
 } from '../../../src-main/etcd/calls/users';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 
 function bytes(text: string): Uint8Array {

@@ -2,7 +2,7 @@ import { fromBinary } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { readKeys } from '../../../src-main/etcd/watch/mirror';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 
@@ -12,10 +12,10 @@ const written = { createRevision: 2n, modRevision: 2n, version: 1n };
 /** A server that gives up within a second has failed, and not run out of time. Milliseconds. */
 const LATE_MS = 1200;
 
-/** Reads values of these sizes and returns how many keys were sent. An answer above `mostBytes` times out, or stops after its length. */
+/** Reads values of these sizes and returns how many keys were sent. An answer above `maxBytes` times out, or stops after its length. */
 async function keysSent(
   sizes: readonly number[],
-  mostBytes = Infinity,
+  maxBytes = Infinity,
   way: 'late' | 'begun' = 'late',
 ): Promise<number> {
   const all = sizes.map((size, at) => ({
@@ -29,7 +29,7 @@ async function keysSent(
     const rest = all.filter((each) => Buffer.compare(each.key, key) >= 0);
     const kvs = rest.slice(0, Number(limit));
     const answer = encoded(output, { header, kvs, count: BigInt(rest.length), more: rest.length > limit });
-    if (answer.length > mostBytes) {
+    if (answer.length > maxBytes) {
       if (way === 'begun') reply.announce(answer.length);
       else setTimeout(() => reply.end({ code: 4, message: 'context deadline exceeded' }), LATE_MS);
       return;

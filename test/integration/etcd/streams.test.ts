@@ -4,13 +4,13 @@ import { Server, ServerCredentials, type ServerWritableStream } from '@grpc/grpc
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
-import { keysIn } from '../../../src-main/base/memory/key-run';
+import { keysIn } from '../../../src-main/base/bytes/key-run';
 import { rangeStream } from '../../../src-main/etcd/calls/range-stream';
 import { snapshot } from '../../../src-main/etcd/calls/snapshot';
 import { SnapshotResponseSchema } from '../../../src-main/etcd/gen/maintenance_pb';
-import { EtcdChannel } from '../../../src-main/etcd/links/channel';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdChannel } from '../../../src-main/etcd/client/channel';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { freePorts } from '../../support/ports';
 import { enableAuth } from '../../support/etcd/secured';

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { silentLog } from '../../../src-main/base/log';
 import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { storeKind } from '../../../src-main/keys/contents/store-kind';
 import { rangesOf } from '../../../src-main/keys/folder';
@@ -60,8 +60,10 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
       [key.subarray(prefix.length), value].map((part) => Buffer.from(part).toString('latin1')),
     );
   }
-  async function glance(key: string, fields: string[] = [], known: string | null = null) {
-    return (await served.keys.contents.glance({ connection, keys: [{ key: bytes(key), known }], fields }))[0];
+  async function valuePreviews(key: string, fields: string[] = [], known: string | null = null) {
+    return (
+      await served.keys.contents.valuePreviews({ connection, keys: [{ key: bytes(key), known }], fields })
+    )[0];
   }
   async function copy(from: string, to: string, target: ConnectionRef = connection) {
     const { job } = await served.keys.contents.duplicate({
@@ -89,17 +91,17 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
 
   it('are glanced at, unless they are as they are known', async () => {
     const known = String((await write(['/glanced', 'one'])).header?.revision);
-    expect(await glance('/glanced')).toMatchObject({
+    expect(await valuePreviews('/glanced')).toMatchObject({
       preview: { line: 'one' },
       size: 3,
       modRevision: known,
       lease: null,
     });
-    expect(await glance('/glanced', [], known)).toBe('unchanged');
+    expect(await valuePreviews('/glanced', [], known)).toBe('unchanged');
     await write(['/glanced', 'three']);
-    expect(await glance('/glanced', [], known)).toMatchObject({ size: 5 });
+    expect(await valuePreviews('/glanced', [], known)).toMatchObject({ size: 5 });
     await cluster.etcdctl(['del', '/glanced']);
-    expect(await glance('/glanced', [], known)).toBeNull();
+    expect(await valuePreviews('/glanced', [], known)).toBeNull();
   });
 
   it.each([
@@ -113,7 +115,7 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
       ['/nested', '{"ids":[9007199254740993]}'],
       ['/secret', '{"data":{"password":"hunter2"},"kind":"Secret"}'],
     );
-    const seen = await glance(key, [field]);
+    const seen = await valuePreviews(key, [field]);
     expect(seen).toMatchObject({ fields: { [field]: text } });
     expect(JSON.stringify(seen)).not.toContain('hunter2');
   });

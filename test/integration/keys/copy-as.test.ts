@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { deleteRange } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { asCurl, asEtcdctl, asJson } from '../../../src-main/etcdctl/key-forms';
 import { get } from '../../../src-main/keys/edits';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { countPrefix } from '../../../src-main/keys/edits';
 import { rangesOf } from '../../../src-main/keys/folder';

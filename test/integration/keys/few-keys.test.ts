@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { fewKeys } from '../../../src-main/etcd/calls/key-pages';
 import { put } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { startCluster } from '../../support/etcd/etcd';
 
 it('a range comes whole only when it has few keys and few bytes at that revision', async () => {

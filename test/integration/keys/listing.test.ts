@@ -4,10 +4,10 @@ import { prefixEnd } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { keysIn } from '../../../src-main/base/memory/key-run';
+import { keysIn } from '../../../src-main/base/bytes/key-run';
 import { keyPages } from '../../../src-main/etcd/calls/key-pages';
 import { compact, deleteRange, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Failure } from '../../../src-main/base/failure';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
@@ -83,13 +83,13 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     async (pageKeys) => {
       breakStreams();
       const call = client.call.bind(client);
-      let [underWay, most] = [0, 0];
+      let [underWay, max] = [0, 0];
       vi.spyOn(client, 'call').mockImplementation(async (...asked) => {
-        most = Math.max(most, ++underWay);
+        max = Math.max(max, ++underWay);
         return call(...asked).finally(() => underWay--);
       });
       expect(await listed(slash, pageKeys)).toEqual(names);
-      expect([most > 1, most <= 3, underWay]).toEqual([true, true, 0]);
+      expect([max > 1, max <= 3, underWay]).toEqual([true, true, 0]);
     },
   );
 
@@ -163,7 +163,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
     let calls = 0;
     // The first call only reads the revision.
     vi.spyOn(client, 'call').mockImplementation((rpc, request, options) =>
-      calls++ === 0 || options?.stretches ? call(rpc, request, options) : Promise.reject(late),
+      calls++ === 0 || options?.extendsDeadline ? call(rpc, request, options) : Promise.reject(late),
     );
     expect(await listed(slash)).toEqual(names);
   });

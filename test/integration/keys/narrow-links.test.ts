@@ -14,12 +14,12 @@ const answerOf = (bytes: number) =>
 /** A server whose value takes so long to arrive. `underWay` counts the values that travel at the same time. */
 async function sending(ms: number, bytes = 40_000) {
   const answer = answerOf(bytes);
-  const underWay = { now: 0, most: 0 };
+  const underWay = { now: 0, max: 0 };
   const server = await LyingServer.start([
     [
       KV.method.range,
       (reply) => {
-        underWay.most = Math.max(underWay.most, ++underWay.now);
+        underWay.max = Math.max(underWay.max, ++underWay.now);
         setTimeout(() => {
           underWay.now--;
           reply.send(answer);
@@ -30,39 +30,39 @@ async function sending(ms: number, bytes = 40_000) {
   ]);
   const served = serveKeys([server.endpoint]);
   onTestFinished(() => served.dispose().then(() => server.stop()));
-  const glance = (length: number, withinMs?: number) =>
-    served.keys.contents.glance({
+  const valuePreviews = (length: number, withinMs?: number) =>
+    served.keys.contents.valuePreviews({
       connection,
       keys: Array.from({ length }, () => ({ key, known: null })),
       fields: [],
       withinMs,
     });
-  return { keys: served.keys, glance, underWay };
+  return { keys: served.keys, valuePreviews, underWay };
 }
 
 it('previews read large values one at a time', async () => {
-  const { glance, underWay } = await sending(10);
-  for (let read = 0; read < 8;) read += (await glance(8 - read)).length;
-  expect(underWay.most).toBe(1);
+  const { valuePreviews, underWay } = await sending(10);
+  for (let read = 0; read < 8;) read += (await valuePreviews(8 - read)).length;
+  expect(underWay.max).toBe(1);
 });
 
 it('a value that takes longer than other calls may is opened and previewed', async () => {
-  const { keys, glance } = await sending(7000);
-  const read = await Promise.all([keys.get({ connection, key, revision: null }), glance(1)]);
+  const { keys, valuePreviews } = await sending(7000);
+  const read = await Promise.all([keys.get({ connection, key, revision: null }), valuePreviews(1)]);
   expect(read).toMatchObject([{ current: { modRevision: '2' } }, [{ size: 40_000 }]]);
 });
 
 it('a preview that nobody asked for gives up, and begins no further value', async () => {
-  const { glance, underWay } = await sending(100_000);
-  expect(await glance(8, 2000)).toEqual(['slow']);
-  expect(underWay.most).toBe(1);
+  const { valuePreviews, underWay } = await sending(100_000);
+  expect(await valuePreviews(8, 2000)).toEqual(['slow']);
+  expect(underWay.max).toBe(1);
 });
 
 it('a huge value is read for a preview only when the user asks for it', async () => {
   const bytes = 11 * 2 ** 20;
-  const { glance } = await sending(0, bytes);
-  expect(await glance(1, 60_000)).toEqual(['slow']);
-  expect(await glance(1)).toMatchObject([{ size: bytes }]);
+  const { valuePreviews } = await sending(0, bytes);
+  expect(await valuePreviews(1, 60_000)).toEqual(['slow']);
+  expect(await valuePreviews(1)).toMatchObject([{ size: bytes }]);
 });
 
 it('a huge value says nothing about the kind of store', async () => {

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, deleteOperation, put } from '../../../src-main/etcd/calls/kv';
 import { txnSince } from '../../../src-main/etcd/calls/txn-since';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import * as edits from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';

@@ -2,7 +2,7 @@ import { fromBinary } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { countPrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import type { PrefixRemovalScope } from '../../../src-shared/contract/keys';

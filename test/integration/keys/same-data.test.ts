@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, put } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { countPrefix, removePrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';

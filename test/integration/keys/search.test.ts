@@ -6,7 +6,7 @@ import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog as log } from '../../../src-main/base/log';
 import { compact, put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { UserTokens } from '../../../src-main/etcd/auth/token';
 import { plainSecurity } from '../../../src-main/etcd/tls/security';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { readSubtree, writeSubtree } from '../../../src-main/keys/subtree';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 

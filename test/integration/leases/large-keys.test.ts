@@ -2,8 +2,8 @@ import { fromBinary } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { LeaseBook } from '../../../src-main/leases/lease-book';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { LeaseTracker } from '../../../src-main/leases/lease-tracker';
 import { leaseSource } from '../../../src-main/leases/source';
 import { answering, encoded, LyingServer } from '../../support/etcd/lying-server';
 
@@ -21,8 +21,8 @@ it('the row of a lease with 60 MB of keys gets its time, and does without the co
   onTestFinished(() => server.stop());
   const client = new EtcdClient({ endpoints: [server.endpoint], log: silentLog });
   onTestFinished(() => client.dispose());
-  const book = new LeaseBook({ source: leaseSource(() => client), clock: () => performance.now() });
-  onTestFinished(() => book.dispose());
-  book.look({}, [1n]);
-  await expect.poll(() => book.leases.get(1n)).toMatchObject({ keys: 'too-large', grantedTtl: 600 });
+  const tracker = new LeaseTracker({ source: leaseSource(() => client), clock: () => performance.now() });
+  onTestFinished(() => tracker.dispose());
+  tracker.look({}, [1n]);
+  await expect.poll(() => tracker.leases.get(1n)).toMatchObject({ keys: 'too-large', grantedTtl: 600 });
 });

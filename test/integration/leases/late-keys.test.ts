@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Leases } from '../../../src-main/leases/leases';
 import { leaseSource } from '../../../src-main/leases/source';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Backoff } from '../../../src-main/base/pace/backoff';
+import { Backoff } from '../../../src-main/base/scheduling/backoff';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
-import { Self } from '../../../src-main/patterns/client/self';
+import { ClientContext } from '../../../src-main/patterns/client/context';
 import { inSessions } from '../../../src-main/patterns/client/session';
 import { LyingServer } from '../../support/etcd/lying-server';
 
@@ -13,14 +13,14 @@ it('a playground client backs off when each grant is answered with "lease not fo
     [
       leaseGrant,
       (reply) => {
-        if (++grants === 6) vi.spyOn(self, 'insist').mockRejectedValue(new Error('enough'));
+        if (++grants === 6) vi.spyOn(self, 'retry').mockRejectedValue(new Error('enough'));
         reply.end({ code: 5, message: 'etcdserver: requested lease not found' });
       },
     ],
   ]);
   onTestFinished(() => server.stop());
   const access = { endpoints: [server.endpoint], user: null, tls: null };
-  const self = new Self(
+  const self = new ClientContext(
     { name: 'worker-1', role: 'worker', prefix: '/p/', clusterId: 0n, access, formerKey: null },
     () => undefined,
   );

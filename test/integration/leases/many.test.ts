@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { silentLog as log } from '../../../src-main/base/log';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { CommandLog } from '../../../src-main/etcdctl/command-log';
 import { Jobs } from '../../../src-main/jobs/jobs';
 import { Leases } from '../../../src-main/leases/leases';
@@ -22,7 +22,7 @@ afterEach(async () => {
   for (const each of open.splice(0).reverse()) await each.dispose();
 });
 
-/** Opens a list with ten rows in sight. */
+/** Opens a list with ten rows in view. */
 function listAt(endpoints: readonly string[], search = '') {
   const client = new EtcdClient({ endpoints, log });
   const source = leaseSource(() => client);
@@ -44,7 +44,7 @@ describe.each(etcdFolders())('thousands of leases on etcd $version', (etcd) => {
   });
   afterAll(() => cluster.dispose());
 
-  it('are sorted by time left, though only those in sight are asked for', async () => {
+  it('are sorted by time left, though only those in view are asked for', async () => {
     const { view, asked } = listAt(cluster.endpoints);
     await until('ten count down', () => view.rows(0, 10).filter(({ life }) => life).length === 10);
     expect(view.listed.ids).toEqual(byEnd);

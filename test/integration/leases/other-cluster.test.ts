@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { CommandLog } from '../../../src-main/etcdctl/command-log';
 import { Jobs } from '../../../src-main/jobs/jobs';
 import { Leases } from '../../../src-main/leases/leases';

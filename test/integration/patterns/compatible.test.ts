@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { campaign, electedLeader, resign } from '../../../src-main/etcd/calls/election';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { lock, unlock } from '../../../src-main/etcd/calls/lock';
-import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import { withPlayground } from '../../support/patterns/play';
 import { languagesAtHand, startCommand, startProgram } from '../../support/patterns/programs';
 import { inTurn } from '../drills/built-in';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Lease } from '../../../src-main/etcd/gen/lease_pb';
-import { Self } from '../../../src-main/patterns/client/self';
+import { ClientContext } from '../../../src-main/patterns/client/context';
 import { inSessions } from '../../../src-main/patterns/client/session';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 
@@ -12,7 +12,7 @@ it('a client whose rounds end at once begins them less and less often', async ()
   const server = await LyingServer.start([[Lease.method.leaseGrant, grant]]);
   onTestFinished(() => server.stop());
   const access = { endpoints: [server.endpoint], user: null, tls: null };
-  const self = new Self(
+  const self = new ClientContext(
     { name: 'worker-1', role: 'worker', prefix: '/lock/', clusterId: 0n, access, formerKey: null },
     () => undefined,
   );

@@ -1,10 +1,10 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { systemTls } from '../../../src-main/etcd/tls/security';
-import type { Ground } from '../../../src-main/ground';
+import type { EngineServices } from '../../../src-main/services';
 import { changeConfig } from '../../../src-main/patterns/config/change';
 import { withPlayground } from '../../support/patterns/play';
-import { withGround } from '../../support/drills';
+import { withServices } from '../../support/drills';
 import { etcdFolders, isLast, startCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { allNodes } from '../../support/local-clusters';
@@ -224,7 +224,7 @@ describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd
       tls: systemTls,
       roundTripMs: 0,
     };
-    const use = async ({ remotes, patterns }: Ground) => {
+    const use = async ({ remotes, patterns }: EngineServices) => {
       const id = await remotes.save(null, { ...draft, user: null, password: null });
       const own = patterns.get({ kind: 'remote', id });
       await own.start('lock');
@@ -234,6 +234,6 @@ describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd
       await remotes.save(id, { ...draft, user: 'root', password: 'secret' });
       await until('none is refused', () => beliefs().every(({ refusal }) => refusal === null));
     };
-    await withGround(etcd, use, { isBuilt: true });
+    await withServices(etcd, use, { isBuilt: true });
   });
 });

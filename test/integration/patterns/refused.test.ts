@@ -3,10 +3,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { grantLease, listLeases } from '../../../src-main/etcd/calls/lease';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
-import { Self } from '../../../src-main/patterns/client/self';
-import { claimPlot } from '../../../src-main/patterns/playground/plot';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
+import { ClientContext } from '../../../src-main/patterns/client/context';
+import { claimSandbox } from '../../../src-main/patterns/playground/sandbox';
 import { startCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
 import { until } from '../../support/until';
@@ -22,7 +22,7 @@ it('a client says that it is refused for as long as its role is revoked', async 
     tls: null,
   };
   const belief: Partial<Belief> = {};
-  const self = new Self(
+  const self = new ClientContext(
     { name: 'worker-1', role: 'worker', prefix: '/alice/', clusterId: 0n, access, formerKey: null },
     (message) => message.kind === 'belief' && Object.assign(belief, message.belief),
   );
@@ -30,7 +30,7 @@ it('a client says that it is refused for as long as its role is revoked', async 
     self.mirror.dispose();
     self.etcd.dispose();
   });
-  const write = () => self.insist(() => put(self.etcd, { key: Buffer.from('/alice/lock') }));
+  const write = () => self.retry(() => put(self.etcd, { key: Buffer.from('/alice/lock') }));
   await until('it has listed', () => self.mirror.isLive);
   await write();
   await until('it watches', () => self.mirror.keys.size === 1);
@@ -38,7 +38,7 @@ it('a client says that it is refused for as long as its role is revoked', async 
   await role('revoke-role');
   const writing = write();
   await until('it is refused', () => belief.refusal);
-  await self.insist(() => grantLease(self.etcd, { ttl: 5 }));
+  await self.retry(() => grantLease(self.etcd, { ttl: 5 }));
   expect(belief.refusal).toMatchObject({ code: 'PERMISSION_DENIED' });
   await role('grant-role');
   await writing;
@@ -53,7 +53,7 @@ it('a playground that is refused leaves no lease behind', async () => {
   const client = new EtcdClient({ endpoints: cluster.endpoints, credentials, log: silentLog });
   onTestFinished(() => client.dispose());
 
-  const claiming = claimPlot(client, 'lock', new AbortController().signal);
+  const claiming = claimSandbox(client, 'lock', new AbortController().signal);
   await expect(claiming).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
   expect(await listLeases(client)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 import { appendFileSync } from 'node:fs';
 import { isoOf } from '@shared/micros';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Ground } from '../../../src-main/ground';
-import { withGround } from '../../support/drills';
+import type { EngineServices } from '../../../src-main/services';
+import { withServices } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, clusterOf, leader, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
@@ -12,7 +12,7 @@ const HOUR_MS = 3_600_000;
 afterEach(() => vi.restoreAllMocks());
 
 /** Adds a line to each node's log, as etcd writes it while the clock is an hour ahead. */
-async function logAhead({ clusters }: Ground, id: string, at: number): Promise<void> {
+async function logAhead({ clusters }: EngineServices, id: string, at: number): Promise<void> {
   for (const { name, logFile } of clusterOf(clusters, id).nodes) {
     appendFileSync(logFile, `${JSON.stringify({ level: 'info', ts: isoOf(at * 1000), msg: 'ahead' })}\n`);
     await clusters.log(id, name).flush();
@@ -20,7 +20,7 @@ async function logAhead({ clusters }: Ground, id: string, at: number): Promise<v
 }
 
 /** Starts the cluster, kills its leader, and expects the story and the lanes to say so. */
-async function tellsFailover({ clusters, timelines }: Ground, id: string): Promise<void> {
+async function tellsFailover({ clusters, timelines }: EngineServices, id: string): Promise<void> {
   await clusters.start(id);
   await allNodes(clusters, id, 'up');
   const killed = await leader(clusters, id);
@@ -51,24 +51,24 @@ describe.each(etcdFolders().slice(-1))(
   { timeout: 180_000 },
   (etcd) => {
     it('when the logs have lines from a clock that was ahead', () =>
-      withGround(etcd, async (ground) => {
-        const id = await ground.clusters.create(plan(3));
-        await allNodes(ground.clusters, id, 'up');
-        await ground.clusters.stop(id);
-        await logAhead(ground, id, Date.now() + HOUR_MS);
-        await tellsFailover(ground, id);
+      withServices(etcd, async (services) => {
+        const id = await services.clusters.create(plan(3));
+        await allNodes(services.clusters, id, 'up');
+        await services.clusters.stop(id);
+        await logAhead(services, id, Date.now() + HOUR_MS);
+        await tellsFailover(services, id);
       }));
 
     it('after the clock was set back while the app ran', () =>
-      withGround(etcd, async (ground) => {
-        const id = await ground.clusters.create(plan(3));
-        await allNodes(ground.clusters, id, 'up');
-        await ground.clusters.stop(id);
+      withServices(etcd, async (services) => {
+        const id = await services.clusters.create(plan(3));
+        await allNodes(services.clusters, id, 'up');
+        await services.clusters.stop(id);
         const now = Date.now.bind(Date);
         vi.spyOn(Date, 'now').mockImplementation(() => now() + HOUR_MS);
-        await logAhead(ground, id, Date.now());
+        await logAhead(services, id, Date.now());
         vi.restoreAllMocks();
-        await tellsFailover(ground, id);
+        await tellsFailover(services, id);
       }));
   },
 );

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { electionsIn, manyKills, runDrill, withGround } from '../../support/drills';
+import { electionsIn, manyKills, runDrill, withServices } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 
 const KILLS = 50;
@@ -8,8 +8,8 @@ it.each(etcdFolders().slice(-1))(
   'each of 50 kills under load has its story, and nothing is lost, on etcd $version',
   { timeout: 900_000 },
   (etcd) =>
-    withGround(etcd, async (ground) => {
-      const { drill, report, notes, timeline, cluster } = await runDrill(ground, manyKills(KILLS), 3);
+    withServices(etcd, async (services) => {
+      const { drill, report, notes, timeline, cluster } = await runDrill(services, manyKills(KILLS), 3);
       expect(report.outcome, drill.report('md') ?? '').toBe('held');
 
       const victims = notes.flatMap((note) =>

@@ -3,7 +3,7 @@ import { isoOf } from '@shared/micros';
 import { describe, expect, it } from 'vitest';
 import { followStatus } from '../../../src-main/timeline/live/status-feed';
 import { Timeline } from '../../../src-main/timeline/timeline';
-import { electionsIn, runDrill, scriptOf, timeIn, withGround } from '../../support/drills';
+import { electionsIn, runDrill, scriptOf, timeIn, withServices } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, leader, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
@@ -27,9 +27,9 @@ const votesOf = ({ stories }: Timeline) =>
 
 describe.each(etcdFolders())('on etcd $version', { timeout: 180_000 }, (etcd) => {
   it('a killed leader has the same story live, in its recording, and in a post-mortem of logs with wrong clocks', () =>
-    withGround(etcd, async (ground) => {
-      const { recordings, clusters } = ground;
-      const { timeline, cluster, connection } = await runDrill(ground, await scriptOf('kill-leader'), 3);
+    withServices(etcd, async (services) => {
+      const { recordings, clusters } = services;
+      const { timeline, cluster, connection } = await runDrill(services, await scriptOf('kill-leader'), 3);
       expect(timeline.stories.map(({ leader, to }) => [leader, to])).toEqual(
         electionsIn(cluster).map(({ leader, at }) => [leader, at]),
       );
@@ -67,7 +67,7 @@ describe.each(etcdFolders())('on etcd $version', { timeout: 180_000 }, (etcd) =>
     }));
 
   it('status alone, as of a remote cluster, tells who was lost and who leads, but no votes', () =>
-    withGround(etcd, async ({ clusters }) => {
+    withServices(etcd, async ({ clusters }) => {
       const id = await clusters.create(plan(3));
       await allNodes(clusters, id, 'up');
       const timeline = new Timeline();
@@ -85,7 +85,7 @@ describe.each(etcdFolders())('on etcd $version', { timeout: 180_000 }, (etcd) =>
 
 describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 }, (etcd) => {
   it('a removal is told, and a new node with the same name is told once', () =>
-    withGround(etcd, async ({ clusters, timelines }) => {
+    withServices(etcd, async ({ clusters, timelines }) => {
       const cluster = await clusters.create(plan(3));
       await allNodes(clusters, cluster, 'up');
       const removed = clusters.log(cluster, 'n3');
@@ -104,7 +104,7 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     }));
 
   it('a new node is not cut off because a removed node of its name was', () =>
-    withGround(etcd, async ({ clusters, timelines }) => {
+    withServices(etcd, async ({ clusters, timelines }) => {
       const id = await clusters.create(plan(3));
       await allNodes(clusters, id, 'up');
       const node = (await leader(clusters, id)) === 'n3' ? 'n2' : 'n3';

@@ -1,7 +1,7 @@
 import { readFile, rename, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { databaseOf } from '../../../src-main/local/data/data-says';
+import { databaseOf } from '../../../src-main/local/data/stored-versions';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { etcdFolders } from '../../support/etcd/etcd';
 import {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { EtcdChannel } from '../../../src-main/etcd/links/channel';
+import { EtcdChannel } from '../../../src-main/etcd/client/channel';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { scenarioEtcds } from '../../support/etcd/etcd';

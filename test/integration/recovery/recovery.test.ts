@@ -3,7 +3,7 @@ import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
-import { databaseOf } from '../../../src-main/local/data/data-says';
+import { databaseOf } from '../../../src-main/local/data/stored-versions';
 import { contentsOf } from '../../../src-main/local/recovery/snapshot-contents';
 import { etcdFolders, isLast } from '../../support/etcd/etcd';
 import {

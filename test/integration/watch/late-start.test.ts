@@ -3,7 +3,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { KV, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance, StatusResponseSchema } from '../../../src-main/etcd/gen/maintenance_pb';
 import { Watch, WatchResponseSchema } from '../../../src-main/etcd/gen/watch_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { LoggedWatch } from '../../../src-main/watch/logged-watch';
 import { sessionSource } from '../../../src-main/watch/session-feed';
 import { encoded, LyingServer, type Reply } from '../../support/etcd/lying-server';

@@ -5,10 +5,10 @@ import { type AlertRule, keyChanges, noCondition } from '@shared/contract/watch-
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
-import { Breather } from '../../../src-main/base/pace/slices';
+import { EventLoopYielder } from '../../../src-main/base/scheduling/slices';
 import { processStart } from '../../../src-main/base/programs/process-start';
 import { compact, deleteRange, put } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { rowOf } from '../../../src-main/watch/log/rows';
 import type { LoggedWatch } from '../../../src-main/watch/logged-watch';
 import { createFile } from '../../../src-main/watch/readers/new-file';
@@ -158,7 +158,7 @@ it('a full disk ends the file after its last good write, and the watch goes on',
 });
 
 it('a large event is written in slices, and a failure among them leaves whole lines', async () => {
-  const isDue = vi.spyOn(Breather.prototype, 'isDue', 'get').mockReturnValue(true);
+  const isDue = vi.spyOn(EventLoopYielder.prototype, 'isDue', 'get').mockReturnValue(true);
   onTestFinished(() => isDue.mockRestore());
   const watch = await watchOn('large/');
   let [writes, room] = [0, Infinity];

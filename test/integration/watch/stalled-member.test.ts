@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Mirror } from '../../../src-main/etcd/watch/mirror';
 import { scenarioEtcds } from '../../support/etcd/etcd';
 import { forTest } from '../../support/for-test';

@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { findPorts } from '../../../src-main/local/process/ports';
-import { roomAt } from '../../../src-main/workload/room';
+import { writeBudgetAt } from '../../../src-main/workload/write-budget';
 import { DEFAULT_QUOTA } from '../../../src-shared/contract/members';
-import { withGround } from '../../support/drills';
+import { withServices } from '../../support/drills';
 import { etcdFolders, planCluster, startCluster } from '../../support/etcd/etcd';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { allNodes, nodeOf, plan as clusterPlan } from '../../support/local-clusters';
@@ -38,7 +38,7 @@ it.for(newest)(
   async (etcd, { onTestFinished }) => {
     const [first, second] = await Promise.all([startCluster({ size: 2 }), startCluster({ size: 1 })]);
     for (const cluster of [first, second]) onTestFinished(() => cluster.dispose());
-    await withGround(etcd, async ({ remotes, workloads }) => {
+    await withServices(etcd, async ({ remotes, workloads }) => {
       const id = await remotes.save(null, { ...draft, endpoints: first.endpoints.slice(0, 1) });
       const workload = workloads.get({ kind: 'remote', id });
       const run = () => workload.state.value.run;
@@ -63,7 +63,7 @@ it.for(newest)(
   async (etcd, { onTestFinished }) => {
     const cluster = await startCluster({ size: 2 });
     onTestFinished(() => cluster.dispose());
-    await withGround(etcd, async ({ remotes, workloads }) => {
+    await withServices(etcd, async ({ remotes, workloads }) => {
       const id = await remotes.save(null, { ...draft, endpoints: [...cluster.endpoints] });
       const workload = workloads.get({ kind: 'remote', id });
       const phase = () => workload.state.value.run?.phase;
@@ -81,7 +81,7 @@ it.for(newest)(
   async (etcd, { onTestFinished }) => {
     const cluster = await startCluster({ size: 1 });
     onTestFinished(() => cluster.dispose());
-    await withGround(etcd, async ({ remotes, workloads }) => {
+    await withServices(etcd, async ({ remotes, workloads }) => {
       const id = await remotes.save(null, { ...draft, endpoints: [...cluster.endpoints] });
       const workload = workloads.get({ kind: 'remote', id });
       const run = () => workload.state.value.run;
@@ -105,7 +105,7 @@ it.for(newest)(
   async (etcd, { onTestFinished }) => {
     const cluster = await startCluster({ size: 1 });
     onTestFinished(() => cluster.dispose());
-    await withGround(etcd, async ({ remotes, workloads }) => {
+    await withServices(etcd, async ({ remotes, workloads }) => {
       const id = await remotes.save(null, { ...draft, endpoints: [...cluster.endpoints] });
       const workload = workloads.get({ kind: 'remote', id });
       await expect(workload.start(plan, { clusterId: 1n })).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
@@ -114,7 +114,7 @@ it.for(newest)(
 );
 
 it.for(newest)('a workload ends when most nodes of a local cluster have moved', async (etcd) => {
-  await withGround(etcd, async ({ clusters, workloads }) => {
+  await withServices(etcd, async ({ clusters, workloads }) => {
     const id = await clusters.create(clusterPlan(3));
     await allNodes(clusters, id, 'up');
     const workload = workloads.get({ kind: 'local', cluster: id });
@@ -131,7 +131,7 @@ it.for(newest)('a workload ends when most nodes of a local cluster have moved', 
 });
 
 it.for(newest)('a workload ignores another etcd at the port of a node that is down', async (etcd) => {
-  await withGround(etcd, async ({ clusters, workloads }) => {
+  await withServices(etcd, async ({ clusters, workloads }) => {
     const id = await clusters.create(clusterPlan(3));
     await allNodes(clusters, id, 'up');
     const workload = workloads.get({ kind: 'local', cluster: id });
@@ -188,7 +188,7 @@ it('the check for free space retries, skips a hung member, and gives null when n
   const calls = vi.spyOn(client, 'callAt');
   const { signal } = new AbortController();
 
-  expect(await roomAt(client, endpoints, DEFAULT_QUOTA, signal)).toBe(1000);
+  expect(await writeBudgetAt(client, endpoints, DEFAULT_QUOTA, signal)).toBe(1000);
   await expect(calls.mock.results[1]?.value).rejects.toMatchObject({ code: 'CANCELLED' });
-  expect(await roomAt(client, endpoints.slice(0, 1), DEFAULT_QUOTA, signal)).toBeNull();
+  expect(await writeBudgetAt(client, endpoints.slice(0, 1), DEFAULT_QUOTA, signal)).toBeNull();
 });

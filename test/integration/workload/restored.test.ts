@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { withGround } from '../../support/drills';
+import { withServices } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, nodeOf, plan } from '../../support/local-clusters';
 import { until } from '../../support/until';
@@ -22,7 +22,7 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
   it.each([1, 3])(
     'a workload ends when its %i nodes are restored, and does not say that nothing was lost',
     (size) =>
-      withGround(etcd, async ({ clusters, workloads }) => {
+      withServices(etcd, async ({ clusters, workloads }) => {
         const id = await clusters.create(plan(size));
         await allNodes(clusters, id, 'up');
         const workload = workloads.get({ kind: 'local', cluster: id });

@@ -14,12 +14,12 @@ import { RemoteConnections } from '../../../src-main/connections/remotes';
 import { compact, getKey, put, range } from '../../../src-main/etcd/calls/kv';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { leaseTimeToLive, listLeases } from '../../../src-main/etcd/calls/lease';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
-import { openCredentials } from '../../../src-main/etcd/links/credentials';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
+import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import type { HistoryEnd, HistoryHead, HistoryLine } from '../../../src-main/workload/history';
 import { Timeline } from '../../../src-main/timeline/timeline';
 import { Workload, type WorkloadNeeds } from '../../../src-main/workload/workload';
-import { withGround } from '../../support/drills';
+import { withServices } from '../../support/drills';
 import { endpointStatus } from '../../support/etcd/endpoint-status';
 import { etcdFolders, isLast, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth, startTlsCluster } from '../../support/etcd/secured';
@@ -356,7 +356,7 @@ it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0)
 it.for(etcdFolders().slice(0, 1))(
   'a workload ends before it fills the quota of a local cluster of etcd $version',
   (etcd) =>
-    withGround(etcd, async ({ clusters, workloads }) => {
+    withServices(etcd, async ({ clusters, workloads }) => {
       const id = await clusters.create(
         clusterPlan(1, { tuning: { ...defaultTuning, quotaBytes: 4_000_000 } }),
       );

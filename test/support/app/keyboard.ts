@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 
 /** More Tab stops than any of our windows has between two places. */
-const MOST_STOPS = 150;
+const MAX_STOPS = 150;
 
 /** Uses a window by its keyboard only, without any pointer. */
 export class Keyboard {
@@ -23,7 +23,7 @@ export class Keyboard {
 
   async #go(target: Locator, key: string): Promise<void> {
     await target.waitFor({ state: 'attached' });
-    for (let stops = 0; stops < MOST_STOPS; stops++) {
+    for (let stops = 0; stops < MAX_STOPS; stops++) {
       if (await hasFocus(target)) return;
       await this.press(key);
     }

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 
-const MOST_CHARACTERS = 4000;
+const MAX_CHARACTERS = 4000;
 /** A frozen page never answers. Milliseconds. */
-const PATIENCE_MS = 2000;
+const MAX_WAIT_MS = 2000;
 
 /** The first window of each app, with the text that it showed when it was last read. */
 const screens = new Map<Page, string>();
@@ -16,8 +16,8 @@ export function watchScreen(page: Page): void {
 export async function readScreens(): Promise<string[]> {
   for (const page of screens.keys()) {
     if (page.isClosed()) continue;
-    const text = await page.innerText('body', { timeout: PATIENCE_MS }).catch(() => '(no answer)');
-    screens.set(page, text.replaceAll(/\s*\n\s*/g, ' | ').slice(0, MOST_CHARACTERS));
+    const text = await page.innerText('body', { timeout: MAX_WAIT_MS }).catch(() => '(no answer)');
+    screens.set(page, text.replaceAll(/\s*\n\s*/g, ' | ').slice(0, MAX_CHARACTERS));
   }
   return [...screens.values()].filter((text) => text !== '');
 }

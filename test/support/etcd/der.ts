@@ -26,9 +26,9 @@ export const implicit = (number: number, content: Uint8Array) => der(0x80 | numb
 /** An unsigned integer: as few bytes as possible, with a leading zero where it would otherwise be negative. */
 export function integer(bytes: Uint8Array): Buffer {
   const first = bytes.findIndex((byte) => byte !== 0);
-  const least = first < 0 ? Uint8Array.of(0) : bytes.subarray(first);
-  const positive = (least[0] ?? 0) >= 0x80 ? [Buffer.from([0])] : [];
-  return der(0x02, ...positive, least);
+  const min = first < 0 ? Uint8Array.of(0) : bytes.subarray(first);
+  const positive = (min[0] ?? 0) >= 0x80 ? [Buffer.from([0])] : [];
+  return der(0x02, ...positive, min);
 }
 
 export function oid(dotted: string): Buffer {

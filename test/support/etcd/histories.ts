@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { LoggedWatch } from '../../../src-main/watch/logged-watch';

@@ -1,6 +1,6 @@
 import { putOperation, txn } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
-import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import { endpointStatus } from './endpoint-status';
 import type { TestCluster } from './etcd';
 import type { TestNode } from './etcd-node';

@@ -1,6 +1,6 @@
 import { silentLog } from '../../../src-main/base/log';
 import { put, putOperation, txn } from '../../../src-main/etcd/calls/kv';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 
 /** Calls under way at a time, and how long each may take on a busy machine, in milliseconds. */
 const AT_ONCE = 100;

@@ -1,7 +1,7 @@
 import { silentLog } from '../../../src-main/base/log';
 import { putOperation, txn } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
-import { EtcdClient } from '../../../src-main/etcd/links/client';
+import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { LEASES } from '../../../src-main/keys/sample/entries';
 import { fieldKeys } from '../../../src-main/keys/sample/field';
 

@@ -1,7 +1,7 @@
 import { emptyQuery, type SearchQuery } from '@shared/contract/search';
 import type { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog as log } from '../../../src-main/base/log';
-import type { EtcdClient } from '../../../src-main/etcd/links/client';
+import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Jobs } from '../../../src-main/jobs/jobs';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import type { Search } from '../../../src-main/keys/search/search';

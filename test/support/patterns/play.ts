@@ -8,9 +8,9 @@ import type {
 } from '@shared/contract/playground';
 import { expect } from 'vitest';
 import { readKeys } from '../../../src-main/etcd/watch/mirror';
-import type { Ground } from '../../../src-main/ground';
+import type { EngineServices } from '../../../src-main/services';
 import { rangeOf } from '../../../src-main/patterns/sites/range';
-import { withGround } from '../drills';
+import { withServices } from '../drills';
 import type { EtcdFolder } from '../etcd/etcd';
 import { until } from '../until';
 
@@ -21,19 +21,23 @@ export function withPlayground(
   pattern: Pattern,
   use: (play: Awaited<ReturnType<typeof start>>) => Promise<void>,
 ): Promise<void> {
-  const run = async (ground: Ground) => {
-    const play = await start(ground, size, pattern);
+  const run = async (services: EngineServices) => {
+    const play = await start(services, size, pattern);
     await use(play);
     const { state } = play.playground;
-    expect(await ground.patterns.get(play.connection).stop(pattern)).toBe(true);
+    expect(await services.patterns.get(play.connection).stop(pattern)).toBe(true);
     for (const { pid } of state.clients)
       if (pid !== null) expect(() => process.kill(pid, 0)).toThrow('ESRCH');
     expect((await readKeys(play.etcd, rangeOf(state))).keys.size).toBe(0);
   };
-  return withGround(etcd, run, { isBuilt: true });
+  return withServices(etcd, run, { isBuilt: true });
 }
 
-async function start({ clusters, connections, patterns, timelines }: Ground, size: number, pattern: Pattern) {
+async function start(
+  { clusters, connections, patterns, timelines }: EngineServices,
+  size: number,
+  pattern: Pattern,
+) {
   const cluster = await clusters.create({
     name: 'play',
     size,
@@ -46,7 +50,7 @@ async function start({ clusters, connections, patterns, timelines }: Ground, siz
   await leader();
   await patterns.get(connection).start(pattern);
   const playground = patterns.get(connection).playground(pattern);
-  const site = patterns.get(connection).sites.hold(playground.plot.site).value.state;
+  const site = patterns.get(connection).sites.hold(playground.sandbox.site).value.state;
   const sees = <T>(find: (state: PlaygroundState) => T) =>
     until(
       () => `${String(find)} in ${JSON.stringify(playground.state)}`,

@@ -18,7 +18,7 @@ export interface TableCell {
 }
 
 /** Who leads, and in which Raft term. */
-export interface Reign {
+export interface Leadership {
   readonly leader: string;
   readonly term: number;
 }
@@ -84,7 +84,7 @@ export class ClusterView {
   }
 
   /** Waits until one node leads and all others follow it; returns the leader's name and term. */
-  async untilLed(size: number): Promise<Reign> {
+  async untilLed(size: number): Promise<Leadership> {
     const ring = await this.untilRing(
       `${size} nodes with one leader`,
       (nodes) =>
@@ -100,7 +100,7 @@ export class ClusterView {
    * Waits until another node leads, in a later term, in both ring and table. For an instant etcd's own status
    * shows the new leader with the old term, because it learns the term only as it applies the entry.
    */
-  async untilLedAfter({ leader: lost, term }: Reign): Promise<Reign> {
+  async untilLedAfter({ leader: lost, term }: Leadership): Promise<Leadership> {
     let last: unknown = null;
     return until(
       () =>
@@ -197,7 +197,7 @@ export class ClusterView {
   }
 }
 
-function leaderIn(ring: readonly RingNode[]): Reign {
+function leaderIn(ring: readonly RingNode[]): Leadership {
   const node = ring.find(({ role }) => role === 'leader');
   if (!node?.term) throw new Error(`No leader in ${JSON.stringify(ring)}`);
   return { leader: node.name, term: node.term };

@@ -52,8 +52,8 @@ export class Cut {
     this.nameClass = nameClass(bytes, name, nameEnd);
   }
 
-  /** Returns how many of its first `most` bytes the key shares with the previous one. Compares four at a time. */
-  #moveTo(bytes: Uint8Array, start: number, most: number): number {
+  /** Returns how many of its first `max` bytes the key shares with the previous one. Compares four at a time. */
+  #moveTo(bytes: Uint8Array, start: number, max: number): number {
     const other = this.#view;
     const otherStart = this.#start;
     if (bytes !== this.#bytes) {
@@ -63,9 +63,9 @@ export class Cut {
     this.#start = start;
     const own = this.#view;
     let same = 0;
-    while (same + 4 <= most && own.getInt32(start + same, true) === other.getInt32(otherStart + same, true))
+    while (same + 4 <= max && own.getInt32(start + same, true) === other.getInt32(otherStart + same, true))
       same += 4;
-    while (same < most && own.getUint8(start + same) === other.getUint8(otherStart + same)) same++;
+    while (same < max && own.getUint8(start + same) === other.getUint8(otherStart + same)) same++;
     return same;
   }
 }

@@ -4,9 +4,9 @@
  */
 const BEFORE = 0;
 /** Enough for 64 bits. */
-const MOST_DIGITS = 20;
+const MAX_DIGITS = 20;
 /** A name that begins with a digit and is no list index, such as a hash, an address or `007`. */
-export const NO_INDEX = MOST_DIGITS + 1;
+export const NO_INDEX = MAX_DIGITS + 1;
 const AFTER = NO_INDEX + 1;
 export const CLASSES = AFTER + 1;
 
@@ -19,7 +19,7 @@ export function nameClass(bytes: Uint8Array, from: number, to: number): number {
   if (first < ZERO) return BEFORE;
   if (first > NINE) return AFTER;
   const length = to - from;
-  if (length === 0 || length > MOST_DIGITS || (first === ZERO && length > 1)) return NO_INDEX;
+  if (length === 0 || length > MAX_DIGITS || (first === ZERO && length > 1)) return NO_INDEX;
   for (let at = from + 1; at < to; at++) {
     const byte = bytes[at] ?? 0;
     if (byte < ZERO || byte > NINE) return NO_INDEX;

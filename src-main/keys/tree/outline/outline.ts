@@ -7,7 +7,7 @@ import { countWhile, RunningSums, sums } from './sums';
 
 /** Chunks between two checks of the clock. */
 const LOOK_EVERY = 8;
-/** So many new keys are covered at once, in a few milliseconds. */
+/** This many new keys are covered at once, in a few milliseconds. */
 const FOLLOWED_KEYS = 20_000;
 
 /**

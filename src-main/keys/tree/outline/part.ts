@@ -34,7 +34,7 @@ export class Part {
   #ownForks: Forks = null;
   #records = NO_RECORDS;
   /** No key shares fewer folders. After a deletion, all may share more. */
-  #leastShared = 0;
+  #minShared = 0;
   /** By level; filled on demand. */
   #children: number[] = [];
 
@@ -52,7 +52,7 @@ export class Part {
     };
     if (edits) for (const at of this.#follow(edits)) read(at, at + 1);
     else {
-      [this.count, this.folderCount, this.#leastShared, this.#children] = [chunk.count, 0, MAX_DEPTH, []];
+      [this.count, this.folderCount, this.#minShared, this.#children] = [chunk.count, 0, MAX_DEPTH, []];
       read(0, chunk.count);
     }
     this.stamp = chunk.stamp;
@@ -81,7 +81,7 @@ export class Part {
 
   /** How many keys before `to` begin a child of a folder at that level. */
   children(level: number, to = this.count): number {
-    if (level < this.#leastShared) return 0;
+    if (level < this.#minShared) return 0;
     return to === this.count ? (this.#children[level] ??= this.#count(level, to)) : this.#count(level, to);
   }
 
@@ -89,7 +89,7 @@ export class Part {
   countRows(forksAfter: Forks): void {
     // Folders that began before this chunk have their rows there.
     const passing =
-      forksAfter === null ? 0 : forksAfter & ((1 << Math.min(this.#leastShared + 1, JOINED_LEVELS)) - 1);
+      forksAfter === null ? 0 : forksAfter & ((1 << Math.min(this.#minShared + 1, JOINED_LEVELS)) - 1);
     const own = forksAfter === null ? null : forksAfter - passing;
     if (own !== this.#forksAfter) this.#countRows(own);
     this.forksBefore = this.#ownForks === null ? null : this.#ownForks | passing;
@@ -144,7 +144,7 @@ export class Part {
     this.#records[record + SHARED] = shared;
     this.#records[record + DEPTH] = depth;
     this.#records[record + NAME] = nameClass | (isLeaf ? LEAF : 0);
-    if (shared < this.#leastShared) this.#leastShared = shared;
+    if (shared < this.#minShared) this.#minShared = shared;
     this.#tally(at, 1);
   }
 

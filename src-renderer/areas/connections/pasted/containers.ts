@@ -3,7 +3,7 @@ import { Scope, shellWords } from './shell-words';
 import type { Entry } from './yaml';
 
 /** Each endpoint is looked up in all containers. A text with more keeps its endpoints as they are written. */
-const MOST_CONTAINERS = 200;
+const MAX_CONTAINERS = 200;
 
 /** A container's ports from `first` to `last`, which `host` has from the port `from` on. */
 interface Ports {
@@ -91,7 +91,7 @@ export function containersOf(entries: readonly Entry[]): Map<string, Container> 
 export function insideOf(endpoint: string, containers: Containers, place: string): InsideEndpoint | null {
   const [, host = '', digits = ''] = /^[a-z]+:\/\/(\[[^\]]*\]|[^/:]+):(\d+)\/?$/i.exec(endpoint) ?? [];
   const port = Number(digits);
-  if (containers.size > MOST_CONTAINERS) return null;
+  if (containers.size > MAX_CONTAINERS) return null;
   const all = [...containers.values()];
   const named = all.find(({ names }) => names.has(host));
   if (named) return { host, port, published: named.published(port) };

@@ -2,14 +2,14 @@
 const ADDRESS = /^(?:https?:\/\/)?(?:\[[\da-f:.]+\]|[\w.-]+):\d+\/?$/i;
 
 /** Longer texts are no list of endpoints. Characters. */
-const LONGEST = 50_000;
+const MAX_LENGTH = 50_000;
 
 /**
  * The endpoints in what etcdctl prints (`member list`, `endpoint status`, `endpoint health`; lines or a table), or in a list of
  * JSON, YAML, or with comments. null for another text.
  */
 export function listedEndpoints(text: string): readonly string[] | null {
-  if (text.length > LONGEST) return null;
+  if (text.length > MAX_LENGTH) return null;
   const lines = text
     .split('\n')
     .map((line) => line.trim())

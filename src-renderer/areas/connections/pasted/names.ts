@@ -87,12 +87,12 @@ const client: Names = {
   protocol: 'protocol',
 };
 
-/** The setting that another client's name is for; null when it is none that we know. */
+/** The setting that another client's option stands for; null when it is unknown. */
 export function clientOption(name: string): Option | null {
   return client[name.replaceAll(/[-_]/g, '').toLowerCase()] ?? null;
 }
 
-/** Whether a name that we do not know looks like one of what proves who somebody is: `caBundle`, `cert_data`, `token`. */
+/** Whether a name that we do not know looks like a credential: `caBundle`, `cert_data`, `token`. */
 export function looksLikeProof(name: string): boolean {
   const words = name
     .replaceAll(/([a-z])([A-Z])/g, '$1-$2')

@@ -45,13 +45,13 @@ export interface Pasted {
 }
 
 /** Longer texts describe no connection. Characters. */
-const LONGEST = 200_000;
+const MAX_LENGTH = 200_000;
 /** A line takes time to read however short it is, so each counts as this many characters. */
 const LINE = 20;
 /** Further endpoints are left out, because each is looked up in each container. The form refuses far fewer. */
-const MOST_ENDPOINTS = 4 * MAX_ENDPOINTS;
+const MAX_PASTED_ENDPOINTS = 4 * MAX_ENDPOINTS;
 /** The variables in a longer login stay unnamed, because each would take a search through it. Characters. */
-const LONGEST_LOGIN = 1000;
+const MAX_LOGIN_LENGTH = 1000;
 
 /**
  * Reads a connection from what people have at hand: an etcdctl command line, `ETCDCTL_*` variables in any shell's
@@ -59,8 +59,8 @@ const LONGEST_LOGIN = 1000;
  * own file, an `etcd://` address. null when the text is none of these. Endpoints without a scheme get the one etcdctl
  * would use: TLS if one of its files is given.
  */
-export function readPasted(text: string, longest = LONGEST): Pasted | null {
-  if (text.length > longest || text.split('\n').length * LINE > longest) return null;
+export function readPasted(text: string, maxLength = MAX_LENGTH): Pasted | null {
+  if (text.length > maxLength || text.split('\n').length * LINE > maxLength) return null;
   for (const each of [text, asCommand(text), BARE_LOGIN.test(text) ? `http://${text.trim()}` : null]) {
     if (each === null) continue;
     const yaml = new Settings();
@@ -144,7 +144,7 @@ function pastedOf(settings: Settings): Pasted | null {
     servers.length > 0 ? servers : [{ place: '', addresses: value('endpoints') ?? ofUrl?.endpoints ?? '' }];
   const listed = said
     .flatMap(({ place, addresses }) => partsOfList(addresses, secure).map((parts) => ({ place, ...parts })))
-    .slice(0, MOST_ENDPOINTS);
+    .slice(0, MAX_PASTED_ENDPOINTS);
   const endpoints = listed.flatMap(({ place, endpoints: endpoint }) => (endpoint ? { place, endpoint } : []));
   const addresses = [...(ofUrl ? [ofUrl] : []), ...listed];
   const ofAddress = addresses.find((each) => each.user !== undefined);
@@ -183,7 +183,7 @@ function pastedOf(settings: Settings): Pasted | null {
  */
 function missingIn({ text, missing }: Word, isLogin: boolean): readonly string[] {
   const loginEnd = isLogin ? text.length : text.lastIndexOf('@');
-  if (loginEnd > LONGEST_LOGIN) return missing.length > 0 ? ['$…'] : [];
+  if (loginEnd > MAX_LOGIN_LENGTH) return missing.length > 0 ? ['$…'] : [];
   return [...new Set(missing)].map((name) => {
     const at = text.slice(0, loginEnd + name.length).indexOf(name);
     return at > 0 && at < loginEnd && !/[:/]/.test(text.charAt(at - 1)) ? '$…' : name;

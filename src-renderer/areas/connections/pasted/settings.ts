@@ -13,11 +13,11 @@ import { userOfUrl } from './url';
 import { type Entry, yamlEntries } from './yaml';
 
 /** The names that lead to a scalar, together. Each item of a list repeats them, so longer ones are left out. Characters. */
-const LONGEST_PATH = 500;
+const MAX_PATH_LENGTH = 500;
 /** Further scalars are ignored. A manifest has about forty characters for each, so the longest paste has half as many. */
-const MOST_SCALARS = 10_000;
+const MAX_SCALARS = 10_000;
 /** Commands inside the words of commands. A word can stand for itself, as `$(etcdctl get a)` does. */
-const DEEPEST_COMMAND = 5;
+const MAX_COMMAND_DEPTH = 5;
 
 /** A word that grows with each value of a list. */
 interface Said {
@@ -108,7 +108,7 @@ export function readShell(text: string, settings: Settings): void {
 export function readYaml(text: string, settings: Settings): void {
   const scope = new Scope();
   const reader = new ShellReader(settings, scope);
-  const entries = yamlEntries(text, MOST_SCALARS).filter(({ path }) => lengthOf(path) <= LONGEST_PATH);
+  const entries = yamlEntries(text, MAX_SCALARS).filter(({ path }) => lengthOf(path) <= MAX_PATH_LENGTH);
   settings.containers = containersOf(entries);
   const commands = new Map<string, Word[]>();
   const names = namesOf(entries);
@@ -228,7 +228,7 @@ class ShellReader {
       else if (fish === 1) {
         fish = 2;
         expects = (value) => this.assign(word.text, value);
-      } else if (command === null && depth < DEEPEST_COMMAND && hasCommand(word.text))
+      } else if (command === null && depth < MAX_COMMAND_DEPTH && hasCommand(word.text))
         this.read(shellWords(commandIn(word.text), this.#scope), this.#settings.place, depth + 1);
       else if (command === null && /(^|[/\\=])etcdctl(\.exe)?$/.test(word.text)) {
         command = 'etcdctl';

@@ -10,14 +10,14 @@ export interface Word {
 export const END = 'end';
 
 /** What all uses of variables in one text may stand for together. Characters. */
-const MOST_REPLACED = 200_000;
+const MAX_REPLACED = 200_000;
 
 /** What is missing counts, too: an empty value can have any number of those. */
 const sizeOf = ({ text, missing }: Word) => text.length + missing.length;
 
 /** The variables that the text has set so far. */
 export class Scope extends Map<string, Word> {
-  #left = MOST_REPLACED;
+  #left = MAX_REPLACED;
 
   /** The value for one use of a variable. A few letters can name a long value again and again, so all uses share a limit. */
   use(name: string): Word | undefined {
@@ -44,7 +44,7 @@ export function* shellWords(text: string, scope: Scope): Generator<Word | typeof
   const add = (part: Word) => {
     word.begun = true;
     // Variables of variables double what a word has with each line.
-    if (sizeOf(word) + sizeOf(part) > LONGEST) return;
+    if (sizeOf(word) + sizeOf(part) > MAX_LENGTH) return;
     word.text += part.text;
     word.missing.push(...part.missing);
   };
@@ -54,7 +54,7 @@ export function* shellWords(text: string, scope: Scope): Generator<Word | typeof
     return begun ? [{ text: whole, missing }] : [];
   };
   while (at < joined.length) {
-    const rest = joined.slice(at, at + LONGEST);
+    const rest = joined.slice(at, at + MAX_LENGTH);
     const piece = nextPiece(rest, quoted, !word.begun);
     at += piece.length;
     if (piece.kind === 'quote') {
@@ -71,7 +71,7 @@ export function* shellWords(text: string, scope: Scope): Generator<Word | typeof
 }
 
 /** What goes beyond this in a word is left out: the longest that matters is a list of endpoints. Characters. */
-const LONGEST = 20_000;
+const MAX_LENGTH = 20_000;
 
 type Piece = { readonly length: number } & (
   | { readonly kind: 'quote' | 'gap' | 'end' }

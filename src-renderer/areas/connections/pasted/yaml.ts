@@ -5,7 +5,7 @@ export interface Entry {
 }
 
 /** Deeper maps and lists are left out; a manifest about etcd has about ten levels. */
-const DEEPEST = 20;
+const MAX_DEPTH = 20;
 
 /** Whether a line of the text has the form `name: value`, or the whole text that of JSON: `[Unit]` and a prompt are none. */
 export function looksLikeYaml(text: string): boolean {
@@ -17,18 +17,18 @@ export function looksLikeYaml(text: string): boolean {
 /**
  * The scalars of a YAML or JSON text, as far as files about etcd use YAML: maps and lists by indentation or in
  * brackets, quotes, comments, block scalars. Never throws: what it cannot read it leaves out. Goes through the text once,
- * and stops after `most` scalars. Empty ones count too, although they are left out.
+ * and stops after `max` scalars. Empty ones count too, although they are left out.
  */
-export function yamlEntries(text: string, most = Infinity): readonly Entry[] {
+export function yamlEntries(text: string, max = Infinity): readonly Entry[] {
   const lines = linesOf(text);
   const entries: Entry[] = [];
   let frames: Frame[] = [];
-  for (let at = 0; at < lines.length && entries.length < most;) {
+  for (let at = 0; at < lines.length && entries.length < max;) {
     const { text: line, end } = lines[at++] ?? NO_LINE;
     if (/^\s*(#|---|\.\.\.|$)/.test(line)) continue;
     let indent = indentOf(line);
     let rest = line.slice(indent);
-    for (let dash; frames.length < DEEPEST && (dash = /^-(?: +|$)/.exec(rest)?.[0]) !== undefined;) {
+    for (let dash; frames.length < MAX_DEPTH && (dash = /^-(?: +|$)/.exec(rest)?.[0]) !== undefined;) {
       frames = frames.filter((frame) => frame.indent < indent || (frame.indent === indent && !frame.isItem));
       const list = frames.at(-1) ?? root(frames);
       frames.push({ indent, name: `#${list.items++}`, isItem: true, items: 0 });
@@ -40,7 +40,7 @@ export function yamlEntries(text: string, most = Infinity): readonly Entry[] {
     const name = quoted ?? plain?.trimEnd();
     if (name !== undefined) {
       frames = frames.filter((frame) => frame.indent < indent);
-      if (frames.length < DEEPEST) frames.push({ indent, name: unquoted(name), isItem: false, items: 0 });
+      if (frames.length < MAX_DEPTH) frames.push({ indent, name: unquoted(name), isItem: false, items: 0 });
     }
     const said = name === undefined ? rest : (value ?? '');
     const path = frames.map((frame) => frame.name).filter((each) => each !== '');
@@ -51,7 +51,7 @@ export function yamlEntries(text: string, most = Infinity): readonly Entry[] {
       const block = lines.slice(begin, at).map((each) => each.text);
       entries.push({ path, value: block.join('\n') });
     } else if (/^[{[]/.test(said)) {
-      const flow = new Flow(text, end - said.length, most);
+      const flow = new Flow(text, end - said.length, max);
       flow.read(path, entries);
       while (at < lines.length && (lines[at - 1] ?? NO_LINE).end < flow.at) at++;
     } else entries.push({ path, value: unquoted(said) });
@@ -114,7 +114,7 @@ class Flow {
   constructor(
     readonly text: string,
     at: number,
-    readonly mostEntries: number,
+    readonly maxEntries: number,
   ) {
     this.#at = at;
   }
@@ -126,13 +126,13 @@ class Flow {
 
   /** Adds the scalars of what stands here, which `path` leads to. */
   read(path: readonly string[], entries: Entry[]): void {
-    const open = path.length < DEEPEST ? this.#take(/[{[]/y) : '';
+    const open = path.length < MAX_DEPTH ? this.#take(/[{[]/y) : '';
     if (open === '') {
       entries.push({ path, value: this.#scalar() });
       return;
     }
     for (let item = 0; this.#take(/[}\]]/y) === '' && this.#at < this.text.length; item++) {
-      if (entries.length >= this.mostEntries) return;
+      if (entries.length >= this.maxEntries) return;
       const before = this.#at;
       const name = open === '{' ? this.#name() : `#${item}`;
       this.read([...path, name], entries);

@@ -5,7 +5,7 @@ import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import { isSameConnection } from '../../../connection/choice';
 import { recogniseStore, storeWarning } from '../../../connection/store-kind';
 import { t } from '../../../i18n/text';
-import { tooLong } from '../state/paths';
+import { tooLong } from '../view/paths';
 
 /** Where a copy of `from` goes, as a form has it. It starts at the original. */
 export function useTarget(from: KeyPlace) {

@@ -14,12 +14,12 @@ import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { formatNumber } from '../../../words/format';
-import { copyPrefix } from '../state/copy';
+import { copyPrefix } from '../actions/copy';
 import { useStoppedCluster } from '../../../members/stopped';
 import FolderTable from './FolderTable.vue';
 import LeasedCount from './LeasedCount.vue';
 import { usePrefixCount } from './prefix-count';
-import { type KeySubject, useKeyActions } from '../state/key-actions';
+import { type KeySubject, useKeyActions } from '../actions/key-actions';
 
 /** A folder: its prefix, how many keys start with it, and the actions on all of them. */
 const {
@@ -61,7 +61,7 @@ watch(hasRows, (isFilled) => !isFilled && counted.value?.count !== 0 && count())
 
 const name = toText(path);
 const folder: KeySubject = { kind: 'folder', path, exists: true };
-const refusal = computed(() => actions.hindrance('removeFolder', folder));
+const refusal = computed(() => actions.disabledReason('removeFolder', folder));
 </script>
 
 <template>
@@ -112,8 +112,8 @@ const refusal = computed(() => actions.hindrance('removeFolder', folder));
         <UiButton
           size="sm"
           :icon="Plus"
-          :disabled="actions.hindrance('new', folder) !== null"
-          :title="actions.hindrance('new', folder) ?? undefined"
+          :disabled="actions.disabledReason('new', folder) !== null"
+          :title="actions.disabledReason('new', folder) ?? undefined"
           @click="actions.run('new', folder)"
         >
           {{ t('keys.folder.newKey') }}

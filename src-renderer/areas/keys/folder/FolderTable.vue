@@ -14,9 +14,9 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import UiProgress from '../../../ui/UiProgress.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { formatNumber } from '../../../words/format';
-import { copyKey, copyPrefix } from '../state/copy';
-import { type KeySubject, useKeyActions } from '../state/key-actions';
-import { useGlances } from '../preview/glances';
+import { copyKey, copyPrefix } from '../actions/copy';
+import { type KeySubject, useKeyActions } from '../actions/key-actions';
+import { useValuePreviews } from '../preview/value-previews';
 import { useFolderColumns, useFolderLook } from './folder-columns';
 import { folderCell, type FolderEntry, useFolderRows } from './folder-rows';
 import FolderFields from './FolderFields.vue';
@@ -34,14 +34,14 @@ const emit = defineEmits<{ open: [row: TreeRow]; filled: [hasRows: boolean] }>()
 
 const look = useFolderLook(connection, path);
 const { fields, sort } = look;
-const glances = useGlances(connection, () => fields.value);
+const valuePreviews = useValuePreviews(connection, () => fields.value);
 /** Stays true once it is, so that the columns do not change back and forth while the user scrolls. */
 const hasObjects = computed<boolean>((had) => {
-  const seen = [...glances.known.value.values()];
+  const seen = [...valuePreviews.known.value.values()];
   return had === true || seen.filter((each) => each?.preview.fact?.is === 'object').length > seen.length / 2;
 });
 const hasLeases = computed<boolean>(
-  (had) => had === true || [...glances.known.value.values()].some((each) => each?.lease),
+  (had) => had === true || [...valuePreviews.known.value.values()].some((each) => each?.lease),
 );
 const LeaseTime = useAreas().find((area) => area.leaseTime)?.leaseTime;
 const columns = useFolderColumns(
@@ -49,14 +49,14 @@ const columns = useFolderColumns(
   () => hasObjects.value,
   () => hasLeases.value,
 );
-const list = useFolderRows(connection, { tree, path }, () => sort.value, glances);
+const list = useFolderRows(connection, { tree, path }, () => sort.value, valuePreviews);
 const active = useFollowedRow(list, ({ row }) => toText(row.path));
 watch(
   () => list.length.value > 0,
   (hasRows) => emit('filled', hasRows),
 );
 const error = computed(() => {
-  const own = list.sorting.value?.failure ?? glances.error.value;
+  const own = list.sorting.value?.failure ?? valuePreviews.error.value;
   return repeats(own, shownError) ? null : own;
 });
 const progress = computed(() => {
@@ -119,9 +119,9 @@ function open(index: number): void {
               aria-hidden="true"
             /><component
               :is="LeaseTime"
-              v-if="LeaseTime && column === 'lease' && entry.glance?.lease"
+              v-if="LeaseTime && column === 'lease' && entry.keyPreview?.lease"
               class="mr-2 font-sans"
-              :lease="entry.glance.lease"
+              :lease="entry.keyPreview.lease"
             /><KeyText :text="folderCell(entry, column).text" one-line />
           </span>
         </div>
@@ -136,12 +136,12 @@ function open(index: number): void {
       <UiButton size="sm" @click="sort = null">{{ t('contents.table.stop') }}</UiButton>
     </div>
     <div
-      v-else-if="glances.skipped.size > 0"
+      v-else-if="valuePreviews.skipped.size > 0"
       role="status"
       class="flex items-center justify-between gap-3 border-t border-line px-3 py-1 text-xs text-ink-muted"
     >
       {{ t('contents.table.skipped') }}
-      <UiButton size="sm" @click="glances.loadSkipped">{{ t('contents.table.loadSkipped') }}</UiButton>
+      <UiButton size="sm" @click="valuePreviews.loadSkipped">{{ t('contents.table.loadSkipped') }}</UiButton>
     </div>
   </div>
 </template>

@@ -1,6 +1,6 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type KeyGlance, type SortColumn, valueColumns } from '@shared/contract/contents';
+import { type KeyPreview, type SortColumn, valueColumns } from '@shared/contract/contents';
 import type { FolderQuery, TreeRow } from '@shared/contract/keys';
 import type { ValuePreview } from '@shared/contract/values';
 import { leaseText } from '@shared/lease-id';
@@ -12,14 +12,14 @@ import { useList } from '../../../rpc/list';
 import { useLiveOf } from '../../../rpc/live';
 import type { Sort } from '../../../ui/list/columns';
 import { formatBytes, formatNumber } from '../../../words/format';
-import type { Glances } from '../preview/glances';
+import type { ValuePreviews } from '../preview/value-previews';
 import { previewText } from '../preview/previews';
-import { labelOf } from '../state/paths';
+import { labelOf } from '../view/paths';
 
 /** A folder's row, and what is known of its key: undefined while it is read, null when there is none. */
 export interface FolderEntry {
   readonly row: TreeRow;
-  readonly glance: KeyGlance | null | undefined;
+  readonly keyPreview: KeyPreview | null | undefined;
 }
 
 /** What is directly in a folder of an open tree, in the wanted order. Reversing the order reads nothing again. */
@@ -27,7 +27,7 @@ export function useFolderRows(
   connection: ConnectionRef,
   query: FolderQuery,
   sort: () => Sort<string> | null,
-  glances: Glances,
+  valuePreviews: ValuePreviews,
 ) {
   const byName = useList(engine.keys.tree.folder, () => query);
   const sorted = useList(engine.keys.sorted, () => {
@@ -49,17 +49,17 @@ export function useFolderRows(
     sorting: sorting.state,
     row(index: number): FolderEntry | undefined {
       const row = list().row(place(index));
-      return row && { row, glance: glances.of(row) };
+      return row && { row, keyPreview: valuePreviews.of(row) };
     },
     peek(index: number): FolderEntry | undefined {
       const row = list().peek(place(index));
-      return row && { row, glance: glances.known.value.get(toText(row.path)) };
+      return row && { row, keyPreview: valuePreviews.known.value.get(toText(row.path)) };
     },
     async read(from: number, to: number): Promise<readonly FolderEntry[]> {
       const [one, other] = [place(from), place(to - 1)];
       const rows = await list().read(Math.min(one, other), Math.max(one, other) + 1);
-      const found = await glances.read(rows);
-      const entries = rows.map((row, at) => ({ row, glance: found[at] }));
+      const found = await valuePreviews.read(rows);
+      const entries = rows.map((row, at) => ({ row, keyPreview: found[at] }));
       return one > other ? entries.reverse() : entries;
     },
   };
@@ -72,18 +72,19 @@ function sortColumnOf(id: string): SortColumn | null {
 const EMPTY: CopiedCell = { text: '', value: null };
 
 /** A cell, as text and as it is copied. */
-export function folderCell({ row, glance }: FolderEntry, column: string): CopiedCell {
+export function folderCell({ row, keyPreview }: FolderEntry, column: string): CopiedCell {
   if (column === 'name') {
     const path = toText(row.path);
     return { text: labelOf(row), value: row.size === undefined ? path : `${path}…` };
   }
   if (row.kind === 'folder' && (column === 'value' || column === 'kind'))
     return { text: t('keys.folder.holds', { n: formatNumber(row.count) }, row.count), value: null };
-  if (!glance) return glance === null ? EMPTY : { text: '…', value: null };
-  if (column === 'size') return { text: formatBytes(glance.size), value: glance.size };
-  if (column === 'revision') return { text: formatNumber(glance.modRevision), value: glance.modRevision };
-  if (column === 'lease') return glance.lease === null ? EMPTY : { text: leaseText(glance.lease) };
-  const text = glance.fields[column] ?? textsOf(glance.preview)[column];
+  if (!keyPreview) return keyPreview === null ? EMPTY : { text: '…', value: null };
+  if (column === 'size') return { text: formatBytes(keyPreview.size), value: keyPreview.size };
+  if (column === 'revision')
+    return { text: formatNumber(keyPreview.modRevision), value: keyPreview.modRevision };
+  if (column === 'lease') return keyPreview.lease === null ? EMPTY : { text: leaseText(keyPreview.lease) };
+  const text = keyPreview.fields[column] ?? textsOf(keyPreview.preview)[column];
   return text === undefined ? EMPTY : { text };
 }
 

@@ -3,7 +3,7 @@ import type { KeyValue } from '@shared/contract/keys';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import ConflictDialog from './ConflictDialog.vue';
-import { typed } from '../state/drafts';
+import { typed } from '../drafts/drafts';
 
 vi.mock('../../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 const bytes = (text: string) => new TextEncoder().encode(text);

@@ -10,7 +10,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDiff from '../../../ui/UiDiff.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
-import { type Draft, isOfOtherHistory } from '../state/drafts';
+import { type Draft, isOfOtherHistory } from '../drafts/drafts';
 import { isText, showValue, type ValueMode } from '../../../values/value-mode';
 
 /** Both versions of a key that two people edited, and the choice between them. Writes nothing before that. */

@@ -1,7 +1,7 @@
 import type { KeyValue } from '@shared/contract/keys';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, expect, it } from 'vitest';
-import { typed } from '../state/drafts';
+import { typed } from '../drafts/drafts';
 import KeyChanged from './KeyChanged.vue';
 import type { KeyState } from './open-key';
 

@@ -4,7 +4,7 @@ import { t } from '../../../i18n/text';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { formatNumber } from '../../../words/format';
-import { type Draft, isOfOtherHistory } from '../state/drafts';
+import { type Draft, isOfOtherHistory } from '../drafts/drafts';
 import type { KeyState } from './open-key';
 
 /** Warns when the open key differs from what the user thinks it is. */

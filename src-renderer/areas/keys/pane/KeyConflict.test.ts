@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import type { Sender } from '../../../rpc/wire';
 import { undecoded, withoutFormats } from '../../../values/decoded.fixture';
-import { asTyped } from '../state/drafts';
+import { asTyped } from '../drafts/drafts';
 import KeyConflict from './KeyConflict.vue';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);

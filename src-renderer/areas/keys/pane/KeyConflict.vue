@@ -5,11 +5,11 @@ import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import type { Sender } from '../../../rpc/wire';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import { linesOf, MOST_LINES } from '../../../ui/editor/line-count';
+import { linesOf, MAX_LINES } from '../../../ui/editor/line-count';
 import { useDecoded } from '../../../values/decoded';
 import { stoppedText } from '../../../values/stopped-text';
 import { isText } from '../../../values/value-mode';
-import { decodedOf, type Draft, originOf, routeOf, textLike, typed } from '../state/drafts';
+import { decodedOf, type Draft, originOf, routeOf, textLike, typed } from '../drafts/drafts';
 import ConflictDialog from './ConflictDialog.vue';
 
 /** A conflict from the comparison to the merge. Their value is decoded by the steps of the edit. */
@@ -43,7 +43,7 @@ const mergeable = computed(() => {
     return null;
   if (![base, draft.bytes, other.content].every(isText)) return null;
   const texts = { base: textLike(draft, base), mine: draft.text, theirs: textLike(draft, other.content) };
-  return Object.values(texts).some((text) => linesOf(text) > MOST_LINES) ? null : { texts, other };
+  return Object.values(texts).some((text) => linesOf(text) > MAX_LINES) ? null : { texts, other };
 });
 /** Stays as it was when the merge began. A later change is a new conflict. */
 const merging = shallowRef<typeof mergeable.value>(null);

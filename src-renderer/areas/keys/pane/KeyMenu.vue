@@ -3,9 +3,9 @@ import { keyForm } from '@shared/contract/etcdctl';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
-import { useKeyActions } from '../state/key-actions';
-import { kindOfKey } from '../state/paths';
-import { useKeys } from '../state/store';
+import { useKeyActions } from '../actions/key-actions';
+import { kindOfKey } from '../view/paths';
+import { useKeys } from '../view/store';
 
 /** More actions on an open key, and on the folder that its path may also be. */
 const { path, exists } = defineProps<{ path: Uint8Array; exists: boolean }>();

@@ -9,7 +9,7 @@ import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { withoutFormats } from '../../../values/decoded.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { sampleCluster, up } from '../../../members/sample';
-import { useKeys } from '../state/store';
+import { useKeys } from '../view/store';
 import KeyMenu from './KeyMenu.vue';
 import KeyPane from './KeyPane.vue';
 

@@ -1,6 +1,6 @@
 import { ref, shallowRef, watch } from 'vue';
-import type { Draft } from '../state/drafts';
-import { wordToOverwrite } from '../state/kubernetes';
+import type { Draft } from '../drafts/drafts';
+import { wordToOverwrite } from '../drafts/kubernetes';
 import type { OpenKey } from './open-key';
 import { type Problem, problemIn } from './value-check';
 

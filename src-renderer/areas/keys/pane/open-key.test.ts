@@ -10,8 +10,8 @@ import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { undecoded, withoutFormats } from '../../../values/decoded.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
 import { toasts } from '../../../ui/overlays/toast';
-import { typed } from '../state/drafts';
-import { useKeys } from '../state/store';
+import { typed } from '../drafts/drafts';
+import { useKeys } from '../view/store';
 import { useBeforeSave } from './before-save';
 import { type OpenKey, type SaveOutcome, useOpenKey } from './open-key';
 

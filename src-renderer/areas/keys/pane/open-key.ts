@@ -18,21 +18,21 @@ import {
   isReplaced,
   isUnchanged,
   typed,
-} from '../state/drafts';
+} from '../drafts/drafts';
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
 import { clearAfterSignIn } from '../../../connection/saved';
 import { readAgainAfterOutage } from '../../../members/outage';
 import { useStoppedCluster } from '../../../members/stopped';
 import { newSender, type Sender } from '../../../rpc/wire';
-import { useKeys } from '../state/store';
+import { useKeys } from '../view/store';
 import { decodedAhead } from '../../../values/decoded';
 import { autoMode, type ValueMode } from '../../../values/value-mode';
 import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceConflict, announceFailedWrite } from '../../../words/announce';
 import { useValueView, type ValueView } from '../value/value-view';
-import { misfitText } from './value-check';
+import { encodeErrorText } from './value-check';
 
 /** What is known about a key: `absent` keeps its last state, if this window has seen it. */
 export type KeyState =
@@ -288,7 +288,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     try {
       const answer = await engine.values.encode({ connection, key, ...edit.decoded, content: edit.bytes });
       if ('value' in answer) encodings.set(edit, answer.value);
-      else misfit.value = misfitText(edit, answer.mistake);
+      else misfit.value = encodeErrorText(edit, answer.mistake);
     } catch (error) {
       saveError.value = error;
     }

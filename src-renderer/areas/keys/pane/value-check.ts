@@ -7,7 +7,7 @@ import { engine } from '../../../rpc/engine';
 import { fromHex } from '../../../values/hex-text';
 import { formatJson, jsonMistake, placeOf } from '../../../values/json-text';
 import type { ValueMode, ValueText } from '../../../values/value-mode';
-import type { Draft } from '../state/drafts';
+import type { Draft } from '../drafts/drafts';
 
 /** What is wrong with a text. */
 export interface Problem {
@@ -76,7 +76,7 @@ export async function problemIn({ mode, text }: Draft): Promise<Problem | null> 
 }
 
 /** Says why an edit of a decoded value cannot be encoded. */
-export function misfitText({ text, decoded }: Draft, mistake: Mistake): string {
+export function encodeErrorText({ text, decoded }: Draft, mistake: Mistake): string {
   const { at, detail, expected } = mistake;
   const name = decoded?.steps.at(-1) ?? 'stored';
   const named = { ...placeOf(text, at ?? 0), format: t(`values.formats.${name}`) };

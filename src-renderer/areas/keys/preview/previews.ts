@@ -5,9 +5,9 @@ import { inject, type InjectionKey, provide, ref } from 'vue';
 import { t } from '../../../i18n/text';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import { formatBytes, shortened } from '../../../words/format';
-import { useGlances } from './glances';
+import { useValuePreviews } from './value-previews';
 
-/** A value in a few words: what it says that it is, else its start. */
+/** A value in a few words: what it was recognised as, or else its start. */
 export function previewText({ fact, line }: ValuePreview): string {
   if (fact?.is === 'encrypted') return t('contents.preview.encrypted', { ...fact });
   if (fact?.is !== 'object') return line;
@@ -35,21 +35,21 @@ export function previewMenu(): readonly MenuItem[] {
 type PreviewOf = (row: TreeRow | undefined) => string;
 const previewKey: InjectionKey<PreviewOf> = Symbol('preview');
 /** More characters than this have no room beside a key, and only cost layout. */
-const LONGEST = 80;
+const MAX_LENGTH = 80;
 
 /** Gives the tree below this component its previews. No value is read while the user wants none. */
 export function providePreviews(connection: ConnectionRef): void {
-  const glances = useGlances(connection);
+  const previews = useValuePreviews(connection);
   provide(previewKey, (row) => {
-    const glance = row && chosen.value !== 'none' && glances.of(row);
-    if (!glance) return '';
-    if (chosen.value === 'size') return formatBytes(glance.size);
-    const text = previewText(glance.preview);
-    return shortened(text, LONGEST);
+    const keyPreview = row && chosen.value !== 'none' && previews.of(row);
+    if (!keyPreview) return '';
+    if (chosen.value === 'size') return formatBytes(keyPreview.size);
+    const text = previewText(keyPreview.preview);
+    return shortened(text, MAX_LENGTH);
   });
 }
 
-/** The text beside a row of the tree; empty for none. Ask for all rows of a drawing, as for `Glances.of`. */
+/** The text beside a row of the tree; empty for none. Ask for all rows of a drawing, as for `ValuePreviews.of`. */
 export function usePreviews(): PreviewOf {
   return inject(previewKey, () => '');
 }

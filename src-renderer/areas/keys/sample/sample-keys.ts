@@ -19,7 +19,7 @@ const three = Object.entries({
   'users/ada': '{ "name": "Ada", "admin": true }',
 }).map(([name, text]) => ({ key: bytes(SAMPLE_PREFIX + name), value: bytes(text), lease: null }));
 
-/** The leases of the sample keyspaces last so long. Seconds. */
+/** The leases of the sample keyspaces last this long. Seconds. */
 const TTL = 3600;
 
 /** Why the sample keyspaces cannot be put into a connection; null when they can. */
@@ -60,7 +60,7 @@ interface Present {
 }
 const present = new Map<string, Present>();
 
-/** Keys for somebody who wants to see what the area does, gone by one click. */
+/** Sample keys for trying out the area, which one click removes again. */
 export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   const id = `quorate.keys.sample ${nameOf(connection)}`;
   const unansweredId = `${id} unanswered`;

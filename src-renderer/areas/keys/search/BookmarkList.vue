@@ -9,9 +9,9 @@ import { t } from '../../../i18n/text';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiDisclosure from '../../../ui/UiDisclosure.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { useBookmarks } from '../state/bookmarks';
-import { formOf, useSearches } from '../state/search';
-import type { Selection } from '../state/view';
+import { useBookmarks } from './queries/bookmarks';
+import { formOf, useSearches } from './queries/search';
+import type { Selection } from '../view/view';
 import BookmarkLife from './BookmarkLife.vue';
 
 /** The bookmarked keys and folders, and the saved searches. Not there while there are none. */

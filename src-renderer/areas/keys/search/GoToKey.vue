@@ -10,9 +10,9 @@ import type { PaletteItem } from '../../../ui/overlays/palette';
 import UiPalette from '../../../ui/overlays/UiPalette.vue';
 import { announceFailure } from '../../../words/announce';
 import { shortenedToEnd } from '../../../words/format';
-import { useBookmarks } from '../state/bookmarks';
-import { useSearches } from '../state/search';
-import type { Selection } from '../state/view';
+import { useBookmarks } from './queries/bookmarks';
+import { useSearches } from './queries/search';
+import type { Selection } from '../view/view';
 import { noteOpened, recentKeys } from './recent';
 
 /** The palette of keys: those opened lately and the bookmarked ones, or the best matches of what is typed. */

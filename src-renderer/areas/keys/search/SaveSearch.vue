@@ -10,7 +10,7 @@ import UiField from '../../../ui/form/UiField.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { useBookmarks } from '../state/bookmarks';
+import { useBookmarks } from './queries/bookmarks';
 
 /** Asks for the name under which a query joins the bookmarks. */
 const { connection, query } = defineProps<{ connection: ConnectionRef; query: SearchQuery }>();

@@ -13,7 +13,7 @@ import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
-import { leaseChoices, mistakesOf, queryOf, useSearches } from '../state/search';
+import { leaseChoices, mistakesOf, queryOf, useSearches } from './queries/search';
 import SaveSearch from './SaveSearch.vue';
 
 /** What to search for. Nothing is searched before Enter, because values cost the cluster a read of all of them. */

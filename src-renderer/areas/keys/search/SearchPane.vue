@@ -10,7 +10,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiProgress from '../../../ui/UiProgress.vue';
 import { announceFailure } from '../../../words/announce';
-import { formOf, useSearches } from '../state/search';
+import { formOf, useSearches } from './queries/search';
 import HitList from './HitList.vue';
 import SearchFields from './SearchFields.vue';
 import { summaryOf } from './words';

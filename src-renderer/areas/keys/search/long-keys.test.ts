@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import KeyInput from '../../../connection/KeyInput.vue';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
-import { useSearches } from '../state/search';
+import { useSearches } from './queries/search';
 import GoToKey from './GoToKey.vue';
 import { drawnPartsOf, hitCell } from './words';
 

@@ -2,7 +2,7 @@ import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { nameOf } from '../../../connection/choice';
 
-const MOST = 15;
+const MAX_KEYS = 15;
 const storedFor = (connection: ConnectionRef) => `quorate.keys.recent ${nameOf(connection)}`;
 
 /** The keys that were opened lately, the latest first, as escaped text, which has no line ends. */
@@ -13,5 +13,5 @@ export function recentKeys(connection: ConnectionRef): readonly string[] {
 /** Remembers that a key was opened. */
 export function noteOpened(connection: ConnectionRef, key: Uint8Array): void {
   const keys = new Set([toText(key), ...recentKeys(connection)]);
-  localStorage.setItem(storedFor(connection), [...keys].slice(0, MOST).join('\n'));
+  localStorage.setItem(storedFor(connection), [...keys].slice(0, MAX_KEYS).join('\n'));
 }

@@ -9,8 +9,8 @@ import type { Sender } from '../../../rpc/wire';
 import { jsonMistake } from '../../../values/json-text';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
-import { wordToOverwrite } from '../state/kubernetes';
-import { type Subtree, useSubtreeDrafts } from '../state/subtree-drafts';
+import { wordToOverwrite } from '../drafts/kubernetes';
+import { type Subtree, useSubtreeDrafts } from '../drafts/subtree-drafts';
 import { guardedBy, movedLists, rebased } from './lists';
 import { changesOf, fromYaml, type Texts, toYaml } from './subtree-yaml';
 

@@ -14,20 +14,20 @@ export interface YamlMistake {
 /** Deeper segments stay in one name. Each level makes the text longer: 500 keys with 32 levels blocked the window for seconds. */
 export const MAX_DEPTH = 8;
 /** A text that nests deeper is refused before it is parsed. */
-const DEEPEST_TYPED = 200;
+const MAX_TYPED_DEPTH = 200;
 /** The largest edit that can be saved has fewer. The library needs half a minute for 70,000 names in one mapping. */
-const MOST_TOKENS = 40_000;
+const MAX_TOKENS = 40_000;
 /** The total length of all keys. A name is repeated in each key below it, so a short text can describe gigabytes. Characters. */
-const MOST_IN_KEYS = 2 ** 22;
+const MAX_IN_KEYS = 2 ** 22;
 /** The library makes an error of each wrong escape, and needs 4 s for 300,000. */
-const MOST_WRONG_ESCAPES = 1000;
+const MAX_WRONG_ESCAPES = 1000;
 const ESCAPE = /\\(?:[0abefnrtvNLP_\s"/\\]|x\p{AHex}{2}|u\p{AHex}{4}|U000\p{AHex}{5})/gu;
 
 function isTooLong(text: string): boolean {
   let [tokens, wrongEscapes] = [0, 0];
   for (const token of new Lexer().lex(text)) {
     if (token.startsWith('"')) wrongEscapes += token.replace(ESCAPE, '').split('\\').length - 1;
-    if (++tokens > MOST_TOKENS || wrongEscapes > MOST_WRONG_ESCAPES) return true;
+    if (++tokens > MAX_TOKENS || wrongEscapes > MAX_WRONG_ESCAPES) return true;
   }
   return false;
 }
@@ -88,7 +88,7 @@ export function toYaml(texts: Texts, delimiter: string): string {
 export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
   const lineAt = (at = 0) => text.slice(0, at).split('\n').length;
   if (isTooLong(text)) return { why: 'long', line: 1, detail: '' };
-  const tooDeep = tooDeepAt(text, DEEPEST_TYPED);
+  const tooDeep = tooDeepAt(text, MAX_TYPED_DEPTH);
   if (tooDeep !== null) return { why: 'shape', line: lineAt(tooDeep), detail: '' };
   const { contents, errors } = parseDocument(text, {
     schema: 'failsafe',
@@ -109,7 +109,7 @@ export function fromYaml(text: string, delimiter: string): Texts | YamlMistake {
       mistakes.push({ why, line: lineAt(isNode(node) ? node.range?.[0] : 0), detail: key });
     const isEmpty = (isMap(node) || isSeq(node)) && node.items.length === 0 && path.length > 0;
     inKeys += key.length;
-    if (inKeys > MOST_IN_KEYS) refuse('long');
+    if (inKeys > MAX_IN_KEYS) refuse('long');
     else if (isEmpty || (isNode(node) && node.tag)) refuse('shape');
     else if (isMap(node)) for (const pair of node.items) visit(pair.value, [...path, String(pair.key)]);
     else if (isSeq(node)) node.items.forEach((item, index) => visit(item, [...path, String(index)]));

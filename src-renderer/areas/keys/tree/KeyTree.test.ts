@@ -5,10 +5,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { computed, ref, shallowRef } from 'vue';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
-import type { useKeys } from '../state/store';
+import type { useKeys } from '../view/store';
 import KeyTree from './KeyTree.vue';
 import type { KeyTreeWindow } from './tree';
-import { createView } from '../state/view';
+import { createView } from '../view/view';
 
 const keys: StorePart<typeof useKeys, 'connection' | 'draftOf' | 'view'> = {
   connection: null,
@@ -16,8 +16,8 @@ const keys: StorePart<typeof useKeys, 'connection' | 'draftOf' | 'view'> = {
   view: null,
 };
 const shown: StorePart<typeof useConnection, 'readOnly'> = { readOnly: false };
-vi.mock('../state/store', () => ({ useKeys: () => keys }));
-vi.mock('../state/bookmarks', () => ({ useFindActions: () => [] }));
+vi.mock('../view/store', () => ({ useKeys: () => keys }));
+vi.mock('../search/queries/bookmarks', () => ({ useFindActions: () => [] }));
 vi.mock('../../../connection/current', () => ({ useConnection: () => shown }));
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 

@@ -12,11 +12,11 @@ import UiContextMenu from '../../../ui/overlays/UiContextMenu.vue';
 import { useCursor } from './cursor';
 import KeyTreeRow from './KeyTreeRow.vue';
 import { usePreviews } from '../preview/previews';
-import { useKeyActions } from '../state/key-actions';
-import { useKeys } from '../state/store';
+import { useKeyActions } from '../actions/key-actions';
+import { useKeys } from '../view/store';
 import type { KeyTreeWindow } from './tree';
 import { folderOf, startsWith } from './tree-row';
-import type { KeysView } from '../state/view';
+import type { KeysView } from '../view/view';
 import { withMarks } from '../../../values/key-text';
 
 /**
@@ -63,7 +63,7 @@ function withRow(path: Uint8Array, run: (row: TreeRow) => void): void {
 function attributes(index: number): Record<string, string | number | boolean | undefined> {
   const row = tree.peek(index);
   if (!row) return { 'aria-busy': true };
-  const path = withMarks(toText(row.path.slice(0, LONGEST_NAME)));
+  const path = withMarks(toText(row.path.slice(0, MAX_NAME_LENGTH)));
   const named = { path, n: formatNumber(row.count) };
   const ofKey = isUnsaved(row) ? 'keys.tree.keyUnsaved' : 'keys.tree.key';
   const label = { key: ofKey, folder: 'keys.tree.folder', both: 'keys.tree.both' } as const;
@@ -76,7 +76,7 @@ function attributes(index: number): Record<string, string | number | boolean | u
   };
 }
 /** Bytes of a path that are announced. */
-const LONGEST_NAME = 1000;
+const MAX_NAME_LENGTH = 1000;
 
 function isOpen(row: TreeRow | undefined): boolean {
   const selection = view.selection.value;

@@ -24,7 +24,7 @@ import { keyspacesRefusal, useSampleKeys } from '../sample/sample-keys';
 import UnsavedEdits from '../unsaved/UnsavedEdits.vue';
 import TreeFooter from './TreeFooter.vue';
 import TreeToolbar from './TreeToolbar.vue';
-import type { KeysView } from '../state/view';
+import type { KeysView } from '../view/view';
 
 /** All keys of the connection: the tree with its toolbar and its status. The slot stands below the tree. */
 const { connection, view, createRefusal } = defineProps<{

@@ -8,7 +8,7 @@ import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
 import MarkedText from '../../../words/MarkedText.vue';
 import { formatNumber } from '../../../words/format';
-import { labelOf } from '../state/paths';
+import { labelOf } from '../view/paths';
 import { shownEnding } from './tree-row';
 
 /** A row of the tree; undefined while it loads. The tree item around it describes it to assistive technology. */
@@ -37,7 +37,7 @@ const {
 
 const INDENT_PX = 14;
 /** Deeper levels are not indented further. */
-const DEEPEST = 40;
+const MAX_DEPTH = 40;
 
 const label = computed(() => (row ? labelOf(row) : ''));
 const ending = computed(() => (row ? shownEnding(row, delimiters) : ''));
@@ -47,7 +47,7 @@ const parent = computed(() => {
   const end = endingOf(row.path.subarray(0, row.path.length - row.label.length), delimiters);
   return toText(row.within) + (end ? toText(end) : '');
 });
-const indent = computed(() => (row ? Math.min(row.depth, DEEPEST) * INDENT_PX : 0));
+const indent = computed(() => (row ? Math.min(row.depth, MAX_DEPTH) * INDENT_PX : 0));
 const icon = computed(() => {
   if (row?.kind === 'both') return FolderKey;
   if (row?.kind === 'folder') return row.expanded ? FolderOpen : Folder;

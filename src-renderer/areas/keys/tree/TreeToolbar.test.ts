@@ -1,6 +1,6 @@
 import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createView } from '../state/view';
+import { createView } from '../view/view';
 import TreeToolbar from './TreeToolbar.vue';
 
 enableAutoUnmount(afterEach);

@@ -21,7 +21,7 @@ import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiSearchInput from '../../../ui/form/UiSearchInput.vue';
 import DelimiterMenu from './DelimiterMenu.vue';
 import { previewMenu } from '../preview/previews';
-import type { KeysView } from '../state/view';
+import type { KeysView } from '../view/view';
 
 /** Search over all keys, the grouping into folders, and actions on the whole tree. */
 const {

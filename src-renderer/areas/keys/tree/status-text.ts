@@ -4,7 +4,7 @@ import type { Words } from '../../../i18n/text';
 import { formatNumber } from '../../../words/format';
 
 /**
- * How the list stands, in one line; `n` chooses the plural. `stale`: the engine does not tell it now. `stopped`: the
+ * The status of the list in one line; `n` chooses the plural. `stale`: the engine's stream is down. `stopped`: the
  * cluster is stopped, so that nothing answers. `held`: nothing is read until the cluster has a quorum and answers.
  */
 export function statusWords(

@@ -3,7 +3,7 @@ import { useWindowSize } from '../../../ui/scale';
 
 /** Px: the initial width, and the smallest usable one. */
 export const DEFAULT_WIDTH = 320;
-const LEAST = 220;
+const MIN_WIDTH = 220;
 /** Px beside the tree: the rail, and the least that a value needs. */
 const BESIDE = 72 + 340;
 const STORED = 'quorate.keys.width';
@@ -20,13 +20,13 @@ function stored(): number {
 export function useTreeWidth(): { width: Ref<number>; min: number; max: Readonly<Ref<number>> } {
   const room = useWindowSize();
   const max = computed(() =>
-    Math.max(LEAST, Math.min(Math.floor(room.value.width / 2), room.value.width - BESIDE)),
+    Math.max(MIN_WIDTH, Math.min(Math.floor(room.value.width / 2), room.value.width - BESIDE)),
   );
   const width = ref(stored());
   watch(width, (now) => localStorage.setItem(STORED, String(now)));
   const clamped = computed({
-    get: () => Math.min(max.value, Math.max(LEAST, width.value)),
+    get: () => Math.min(max.value, Math.max(MIN_WIDTH, width.value)),
     set: (now) => (width.value = now),
   });
-  return { width: clamped, min: LEAST, max };
+  return { width: clamped, min: MIN_WIDTH, max };
 }

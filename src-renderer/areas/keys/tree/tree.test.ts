@@ -7,7 +7,7 @@ import { useConnection } from '../../../connection/current';
 import { sampleCluster, up } from '../../../members/sample';
 import { answerAlways, fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
-import { useKeys } from '../state/store';
+import { useKeys } from '../view/store';
 import { type KeyTreeWindow, useTree } from './tree';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);

@@ -4,7 +4,7 @@ import { type ListArea, type ListWindow, useList } from '../../../rpc/list';
 import { useLiveOf } from '../../../rpc/live';
 import { engine } from '../../../rpc/engine';
 import { randomName } from '../../../rpc/wire';
-import { useKeys } from '../state/store';
+import { useKeys } from '../view/store';
 
 type Query = Omit<TreeQuery, 'tree' | 'expanded' | 'allExpandedBut'>;
 

@@ -10,9 +10,9 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDisclosure from '../../../ui/UiDisclosure.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { withMarks } from '../../../values/key-text';
-import { copyDraft } from '../state/copy';
-import { asReadOf } from '../state/drafts';
-import type { KeptDraft } from '../state/kept-drafts';
+import { copyDraft } from '../actions/copy';
+import { asReadOf } from '../drafts/drafts';
+import type { KeptDraft } from '../drafts/kept-drafts';
 
 /**
  * An unsaved edit in the list. It opens in the pane, where it can be discarded. If its connection is gone, its text is shown

@@ -14,9 +14,9 @@ import { withoutFormats } from '../../../values/decoded.fixture';
 import { copyText } from '../../../ui/clipboard';
 import { dismissToast, toasts } from '../../../ui/overlays/toast';
 import KeysArea from '../KeysArea.vue';
-import { formNameOf, useCreateForms, valueTyped } from '../state/create-form';
-import { useKeys } from '../state/store';
-import { useSubtreeDrafts } from '../state/subtree-drafts';
+import { formNameOf, useCreateForms, valueTyped } from '../drafts/create-form';
+import { useKeys } from '../view/store';
+import { useSubtreeDrafts } from '../drafts/subtree-drafts';
 
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);

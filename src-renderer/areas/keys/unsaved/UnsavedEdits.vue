@@ -7,8 +7,8 @@ import { nameOf } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import UiPopover from '../../../ui/overlays/UiPopover.vue';
 import { formatNumber } from '../../../words/format';
-import type { KeptDraft } from '../state/kept-drafts';
-import { useKeys } from '../state/store';
+import type { KeptDraft } from '../drafts/kept-drafts';
+import { useKeys } from '../view/store';
 import UnsavedEdit from './UnsavedEdit.vue';
 
 /** How many edits are unsaved besides the open one, with a list of them. Not there while there are none. */

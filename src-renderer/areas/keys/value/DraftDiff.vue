@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import UiDiff from '../../../ui/UiDiff.vue';
-import { type Draft, originOf, textLike } from '../state/drafts';
+import { type Draft, originOf, textLike } from '../drafts/drafts';
 
 /** What an unsaved edit changes, in a dialog. */
 const { draft } = defineProps<{ draft: Draft }>();

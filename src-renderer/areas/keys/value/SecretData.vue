@@ -10,9 +10,9 @@ import { copyValue } from '../../../values/copy';
 
 /** What the base64 in a Kubernetes Secret says. It stands beside the editor's text, so it never becomes part of a save. */
 const { text } = defineProps<{ text: string }>();
-const MOST_ENTRIES = 100;
+const MAX_ENTRIES = 100;
 /** Characters that are shown of an entry, and of all entries together. A copy has all. */
-const [LONGEST, TOGETHER] = [4000, 16_000];
+const [MAX_LENGTH, TOGETHER] = [4000, 16_000];
 
 function decoded(base64: string, longest: number): { readonly bytes?: Uint8Array; readonly shown: string } {
   try {
@@ -25,8 +25,8 @@ function decoded(base64: string, longest: number): { readonly bytes?: Uint8Array
 }
 const all = computed(() => secretData(text));
 const entries = computed(() => {
-  const first = all.value.slice(0, MOST_ENTRIES);
-  const longest = Math.min(LONGEST, Math.floor(TOGETHER / first.length));
+  const first = all.value.slice(0, MAX_ENTRIES);
+  const longest = Math.min(MAX_LENGTH, Math.floor(TOGETHER / first.length));
   return first.map(({ name, base64 }) => ({ name: shortened(name), ...decoded(base64, longest) }));
 });
 </script>
@@ -54,8 +54,8 @@ const entries = computed(() => {
         </dd>
       </template>
     </dl>
-    <p v-if="all.length > MOST_ENTRIES" class="text-ink-muted">
-      {{ t('values.secret.more', { n: formatNumber(all.length - MOST_ENTRIES) }) }}
+    <p v-if="all.length > MAX_ENTRIES" class="text-ink-muted">
+      {{ t('values.secret.more', { n: formatNumber(all.length - MAX_ENTRIES) }) }}
     </p>
   </section>
 </template>

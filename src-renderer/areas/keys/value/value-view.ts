@@ -7,7 +7,7 @@ import { engine } from '../../../rpc/engine';
 import { AUTOMATIC, type Route, useDecoded } from '../../../values/decoded';
 import { maskedText } from '../../../values/masked';
 import { autoMode, showValue, type ValueMode, type ValueText } from '../../../values/value-mode';
-import { type Draft, routeOf, shownOf } from '../state/drafts';
+import { type Draft, routeOf, shownOf } from '../drafts/drafts';
 
 const NOTHING = new Uint8Array(0);
 
@@ -38,7 +38,7 @@ export function useValueView(
     () => draft()?.mode ?? now.value?.language ?? chosenMode.value ?? autoMode(content.value, stored()?.key),
   );
 
-  /** Whoever edits a value has seen it. */
+  /** A user who edits a value has already seen it. */
   const isRevealed = ref(draft() !== null);
   watch(draft, () => (isRevealed.value = true), { flush: 'sync' });
   // An edit that grows past the limit stays on the screen after its save.

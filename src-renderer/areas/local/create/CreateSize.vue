@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { MOST_NODES } from '@shared/contract/local';
+import { MAX_NODES } from '@shared/contract/local';
 import { computed, ref, useId } from 'vue';
 import { t } from '../../../i18n/text';
 import { isWhole, type TypedNumber } from '../../../ui/form/typed-number';
@@ -25,7 +25,7 @@ function choose(value: string): void {
   if (value !== '') emit('change', Number(value));
 }
 
-const good = computed(() => (isWhole(size, 1, MOST_NODES) ? quorumWords(size) : null));
+const good = computed(() => (isWhole(size, 1, MAX_NODES) ? quorumWords(size) : null));
 </script>
 
 <template>
@@ -43,7 +43,7 @@ const good = computed(() => (isWhole(size, 1, MOST_NODES) ? quorumWords(size) : 
           :label="t('local.create.otherSize')"
           :model-value="size"
           :min="1"
-          :max="MOST_NODES"
+          :max="MAX_NODES"
           :invalid="error !== undefined"
           :described-by="error === undefined ? undefined : errorId"
           @update:model-value="(value) => emit('change', value)"

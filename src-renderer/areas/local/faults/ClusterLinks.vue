@@ -33,17 +33,17 @@ const upMs = ref<TypedNumber>(FLAP.upMs);
 const downMs = ref<TypedNumber>(FLAP.downMs);
 const failed = shallowRef<unknown>(null);
 
-const MOST_MS = 60_000;
-const LEAST_PHASE_MS = 100;
-const isMs = (ms: TypedNumber) => ms === null || isWhole(ms, 0, MOST_MS);
-const isPhase = (ms: TypedNumber): ms is number => isWhole(ms, LEAST_PHASE_MS, MOST_MS);
+const MAX_MS = 60_000;
+const MIN_PHASE_MS = 100;
+const isMs = (ms: TypedNumber) => ms === null || isWhole(ms, 0, MAX_MS);
+const isPhase = (ms: TypedNumber): ms is number => isWhole(ms, MIN_PHASE_MS, MAX_MS);
 const isRate = (rate: TypedNumber) => rate === null || isBetween(rate, 0.1, 1e6);
 const msError = (ms: TypedNumber) =>
-  isMs(ms) ? null : t('local.faults.msInvalid', { max: formatNumber(MOST_MS) });
+  isMs(ms) ? null : t('local.faults.msInvalid', { max: formatNumber(MAX_MS) });
 const phaseError = (ms: TypedNumber) =>
   isPhase(ms)
     ? null
-    : t('local.faults.phaseInvalid', { min: formatNumber(LEAST_PHASE_MS), max: formatNumber(MOST_MS) });
+    : t('local.faults.phaseInvalid', { min: formatNumber(MIN_PHASE_MS), max: formatNumber(MAX_MS) });
 const errors = computed(() => ({
   delay:
     delayMs.value || jitterMs.value || kilobytes.value ? msError(delayMs.value) : t('local.faults.nothing'),

@@ -3,7 +3,7 @@ import { enableAutoUnmount, mount } from '@vue/test-utils';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import { sampleCluster, sampleNode } from '../../../members/sample';
-import { linksHindrance } from './hindrance';
+import { linksDisabledReason } from './disabled-reason';
 import type { useClusters } from '../state/clusters';
 import StillLinked from './StillLinked.vue';
 
@@ -41,6 +41,6 @@ it('names the nodes that still need Quorate, and restarts them', async () => {
 });
 
 it('the menu speaks of direct links only when all nodes have them', () => {
-  expect(linksHindrance(kept(false, false))).toContain('reach each other without Quorate');
-  expect(linksHindrance(kept(true, false))).not.toContain('without Quorate');
+  expect(linksDisabledReason(kept(false, false))).toContain('reach each other without Quorate');
+  expect(linksDisabledReason(kept(true, false))).not.toContain('without Quorate');
 });

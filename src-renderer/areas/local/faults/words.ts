@@ -27,7 +27,7 @@ export interface Side {
   readonly hasQuorum: boolean;
 }
 
-/** The sides into which a fault would divide a cluster with so many voters; the largest first. */
+/** The sides into which a fault would divide a cluster with this many voters; the largest first. */
 export function sidesOf(fault: LinkFault, nodes: Cluster['nodes'], voters: number): readonly Side[] {
   const isUp = (name: string) =>
     voterNodes(nodes).some((node) => node.name === name && ['up', 'unhealthy'].includes(node.state.kind));

@@ -2,7 +2,7 @@ import type { NodeState, Trouble } from '@shared/contract/nodes';
 import { trouble } from '@shared/contract/nodes';
 import { describe, expect, it } from 'vitest';
 import { t } from '../../../i18n/text';
-import { accountOf, asRemoved } from './node-text';
+import { explanationOf, asRemoved } from './node-text';
 import { killed, up } from '../../../members/sample';
 
 const at = '2026-11-23T15:11:16.060Z';
@@ -24,27 +24,30 @@ const states: readonly NodeState[] = [
   { kind: 'failed', at, failure: { code: 'ETCD_MISSING', data: { version: null } } },
 ];
 
-describe('the account of a node', () => {
+describe('the explanation of a node', () => {
   it('tells a restart that was cut short from a stop', () => {
-    const { what } = accountOf({ kind: 'stopped', wasRestarting: true }, 3);
+    const { what } = explanationOf({ kind: 'stopped', wasRestarting: true }, 3);
     expect(t(what.key)).toContain('while it restarted this node');
   });
 
   it.each(states.map((state) => [state.kind, state] as const))('has words for %s', (_kind, state) => {
-    const { what, next } = accountOf(state, 3);
+    const { what, next } = explanationOf(state, 3);
     expect(t(what.key, what.named)).not.toMatch(/\{|undefined/);
     if (next) expect(t(next.key, next.named)).not.toMatch(/\{|undefined/);
   });
 
   it('shows why it ended and the last lines of its log', () => {
-    const account = accountOf({ kind: 'exited', how: 'itself', code: 1, at, reason, tail: ['a', 'b'] }, 3);
-    expect(account.trouble).toEqual({
+    const explanation = explanationOf(
+      { kind: 'exited', how: 'itself', code: 1, at, reason, tail: ['a', 'b'] },
+      3,
+    );
+    expect(explanation.trouble).toEqual({
       kind: 'port-taken',
       next: 'local.trouble.port-taken.next',
       detail: reason.detail,
       failure: null,
     });
-    expect(account.tail).toEqual(['a', 'b']);
+    expect(explanation.tail).toEqual(['a', 'b']);
   });
 
   it('allows that etcd knows a flag and refuses only its value', () => {
@@ -52,25 +55,28 @@ describe('the account of a node', () => {
   });
 
   it('claims no error of one whose end nobody saw, and says that it may just be started', () => {
-    const account = accountOf(
+    const explanation = explanationOf(
       { kind: 'exited', how: 'missed', code: null, at, reason: null, tail: ['a'] },
       3,
     );
-    expect(t(account.what.key)).toBe('It has exited, and Quorate has no record of when.');
-    expect(account.trouble).toBeNull();
-    expect(account.next?.key).toBe('local.detail.next.exited');
-    const watched = accountOf({ kind: 'exited', how: 'unseen', code: null, at, reason: null, tail: [] }, 3);
+    expect(t(explanation.what.key)).toBe('It has exited, and Quorate has no record of when.');
+    expect(explanation.trouble).toBeNull();
+    expect(explanation.next?.key).toBe('local.detail.next.exited');
+    const watched = explanationOf(
+      { kind: 'exited', how: 'unseen', code: null, at, reason: null, tail: [] },
+      3,
+    );
     expect(t(watched.what.key, watched.what.named)).not.toContain('not running');
   });
 
   it('shows the last lines of a crash, and not those of a kill that was asked for', () => {
-    expect(accountOf({ ...killed, byUs: false }, 3).tail).toEqual(['last line']);
-    expect(accountOf(killed, 3).tail).toEqual([]);
+    expect(explanationOf({ ...killed, byUs: false }, 3).tail).toEqual(['last line']);
+    expect(explanationOf(killed, 3).tail).toEqual([]);
   });
 
   it('says how to restore a node that exited because its data was deleted', () => {
     const other = { trouble: 'other', detail: 'failed to purge snap file' } as const;
-    const told = accountOf(
+    const told = explanationOf(
       { kind: 'exited', how: 'itself', code: 1, at, reason: other, tail: [], isDataGone: true },
       3,
     );
@@ -81,7 +87,7 @@ describe('the account of a node', () => {
     'names no other members of %s in a cluster of one',
     (kind) => {
       const next = (size: number) => {
-        const told = accountOf(
+        const told = explanationOf(
           { kind: 'exited', how: 'itself', code: 1, at, reason: { ...reason, trouble: kind }, tail: [] },
           size,
         );
@@ -103,7 +109,7 @@ describe('the account of a node', () => {
 
 it('an alarm is told without etcd’s text, whose decimal member ID stands nowhere else', () => {
   const alarm = { trouble: 'alarm-nospace', detail: 'memberID:1704761119157726888 alarm:NOSPACE ' } as const;
-  const { trouble: told } = accountOf(
+  const { trouble: told } = explanationOf(
     { kind: 'unhealthy', pid: 1, since: at, reason: alarm, failure: null },
     3,
   );
@@ -112,7 +118,7 @@ it('an alarm is told without etcd’s text, whose decimal member ID stands nowhe
 
 it('a removed node without data is not given the advice for a member', () => {
   const failure = { code: 'NODE_DATA_GONE', data: { node: 'n3', path: '/data', others: 'few' } } as const;
-  expect(asRemoved(accountOf({ kind: 'failed', at, failure }, 3))).toMatchObject({
+  expect(asRemoved(explanationOf({ kind: 'failed', at, failure }, 3))).toMatchObject({
     failure: null,
     trouble: { kind: 'removed-from-cluster' },
   });

@@ -4,8 +4,8 @@ import { alarmIn } from '@shared/contract/members';
 import type { Named, TextKey, TextsIn, Words } from '../../../i18n/text';
 import { formatClock } from '../../../words/format';
 
-/** What a node's state tells: what happened, why and what to do, and the last lines of its log where it ended. */
-export interface NodeAccount {
+/** A node's state in words: what happened, why and what to do, and the last lines of its log where it ended. */
+export interface NodeExplanation {
   readonly what: Words;
   readonly trouble: {
     readonly kind: Trouble;
@@ -25,7 +25,11 @@ export interface NodeAccount {
  * Turns the state of a node, in a cluster of `size`, into the text of the details. Times are local, to the second. `joins`:
  * whether it is joining now or has yet to join; null for a member.
  */
-export function accountOf(state: NodeState, size: number, joins: 'now' | 'later' | null = null): NodeAccount {
+export function explanationOf(
+  state: NodeState,
+  size: number,
+  joins: 'now' | 'later' | null = null,
+): NodeExplanation {
   const what = (key: TextsIn<'local.detail.what'>, named: Named = {}): Words => ({
     key: `local.detail.what.${key}`,
     named,
@@ -83,13 +87,13 @@ export function accountOf(state: NodeState, size: number, joins: 'now' | 'later'
   }
 }
 
-/** The account of a node that is no longer a member: starting it cannot bring it back. */
-export function asRemoved(account: NodeAccount): NodeAccount {
+/** The explanation of a node that is no longer a member: starting it cannot bring it back. */
+export function asRemoved(explanation: NodeExplanation): NodeExplanation {
   const trouble = 'removed-from-cluster';
-  if (account.trouble?.kind === trouble) return account;
+  if (explanation.trouble?.kind === trouble) return explanation;
   // That failure's advice applies only to members.
-  const failure = account.failure?.code === 'NODE_DATA_GONE' ? null : account.failure;
-  return { ...account, failure, next: null, trouble: troubleOf({ trouble, detail: '' }, 0) };
+  const failure = explanation.failure?.code === 'NODE_DATA_GONE' ? null : explanation.failure;
+  return { ...explanation, failure, next: null, trouble: troubleOf({ trouble, detail: '' }, 0) };
 }
 
 function troubleOf({ trouble, detail }: { trouble: Trouble; detail: string }, size: number) {

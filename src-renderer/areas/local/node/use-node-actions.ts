@@ -28,7 +28,7 @@ import { announceFailure, copyAnnounced } from '../../../words/announce';
 import type { NodeAction } from '../state/actions';
 import { useClusters, type NodeQuestion } from '../state/clusters';
 import { actionIcons } from './action-look';
-import { linksHindrance } from '../faults/hindrance';
+import { linksDisabledReason } from '../faults/disabled-reason';
 import { troubleText } from '../../../words/faults';
 import { FLAP } from '../faults/words';
 import { actionsFor } from './node-actions';
@@ -81,13 +81,13 @@ export function useNodeActions(): NodeActions {
 
   const asks = (
     about: NodeQuestion,
-    action: Pick<Action<NodeView>, 'title' | 'hint' | 'icon' | 'hindrance' | 'destroys' | 'applies'>,
+    action: Pick<Action<NodeView>, 'title' | 'hint' | 'icon' | 'disabledReason' | 'destroys' | 'applies'>,
   ): Action<NodeView> => ({
     ...action,
     id: about,
     section: 'member',
-    hindrance: (view) =>
-      clusters.whyWait(about, clusters.current?.id ?? '') ?? action.hindrance?.(view) ?? null,
+    disabledReason: (view) =>
+      clusters.whyWait(about, clusters.current?.id ?? '') ?? action.disabledReason?.(view) ?? null,
     run: ({ node }) => {
       if (clusters.current) clusters.asking = { about, cluster: clusters.current.id, node: node.name };
     },
@@ -98,7 +98,7 @@ export function useNodeActions(): NodeActions {
       ? null
       : t('local.members.needsOthers');
   const isWhole = ({ node }: NodeView) => isAlive(node) && hasOthers() && cutOffOf(node) === null;
-  const hindrance = () => (clusters.current ? linksHindrance(clusters.current) : null);
+  const disabledReason = () => (clusters.current ? linksDisabledReason(clusters.current) : null);
 
   const all: readonly Action<NodeView>[] = [
     ...nodeActions.map((action): Action<NodeView> => ({
@@ -118,7 +118,7 @@ export function useNodeActions(): NodeActions {
       hint: () => t('local.faults.cutOffHint'),
       icon: Unplug,
       applies: isWhole,
-      hindrance,
+      disabledReason,
       run: ({ node }) => void disturb({ kind: 'cut-off', node: node.name }),
     },
     {
@@ -128,7 +128,7 @@ export function useNodeActions(): NodeActions {
       hint: () => t('local.faults.flapOffHint', { flap: troubleText({ kind: 'flap', ...FLAP }) }),
       icon: Activity,
       applies: isWhole,
-      hindrance,
+      disabledReason,
       run: ({ node }) => void disturb({ kind: 'cut-off', node: node.name, flap: FLAP }),
     },
     {
@@ -149,7 +149,7 @@ export function useNodeActions(): NodeActions {
       icon: Crown,
       applies: ({ role }) => role === 'follower',
       // Only the leader can hand over.
-      hindrance: () =>
+      disabledReason: () =>
         leader.value || !named.value ? null : t('local.header.leaderElsewhere', { leader: named.value.name }),
       run: ({ node }) => {
         if (clusters.current) void clusters.moveLeader(clusters.current.id, node.name);
@@ -173,13 +173,13 @@ export function useNodeActions(): NodeActions {
       applies: hasOthers,
       hint: () => t('local.members.replaceHint'),
       icon: Replace,
-      hindrance: needsOthers,
+      disabledReason: needsOthers,
     }),
     asks('removeNode', {
       title: () => t('local.members.removeNode'),
       applies: hasOthers,
       icon: UserMinus,
-      hindrance: needsOthers,
+      disabledReason: needsOthers,
       destroys: true,
     }),
     {

@@ -16,7 +16,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import { formatClock, formatNumber } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
-import { asBefore } from './as-before';
+import { frozenDuringRecovery } from './frozen';
 import { haveForked } from './histories';
 import RecoverySteps from './RecoverySteps.vue';
 
@@ -130,9 +130,9 @@ function optionOf(view: NodeView) {
     hint: staysLearner(view) ? t('local.recovery.node.learner', { hint }) : hint,
   };
 }
-const options = asBefore(() => nodes.map(optionOf), isBusy);
+const options = frozenDuringRecovery(() => nodes.map(optionOf), isBusy);
 /** Warns when the chosen node is a learner, because the first member of a cluster must vote. */
-const promotion = asBefore(() => {
+const promotion = frozenDuringRecovery(() => {
   if (!chosen.value || !staysLearner(chosen.value)) return null;
   const n = nodes.filter((view) => !staysLearner(view)).length + 1;
   return t('local.recovery.node.becomesVoter', { node: chosen.value.name, n }, n);
@@ -156,7 +156,7 @@ const behind = computed(() => {
   return t(own < 0n ? 'local.recovery.node.maybeBehind' : 'local.recovery.node.behind', names);
 });
 /** Points to the copies of nodes whose own data is lost. */
-const copies = asBefore(
+const copies = frozenDuringRecovery(
   () =>
     nodes.flatMap(({ node }) =>
       node.copiedAt === null || holdsData(node)

@@ -12,7 +12,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber, formatQuota, formatUsed } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
-import { asBefore } from './as-before';
+import { frozenDuringRecovery } from './frozen';
 import DatabaseChoice from './DatabaseChoice.vue';
 import RecoverySteps from './RecoverySteps.vue';
 
@@ -44,7 +44,7 @@ watch(
 onUnmounted(() => reading.abort());
 
 const isBusy = computed(() => clusters.busy(`member ${cluster.id}`));
-const reached = asBefore(() => revision, isBusy);
+const reached = frozenDuringRecovery(() => revision, isBusy);
 const words = computed(() => {
   if (!found.value) return null;
   const { keys, size, etcd, raises, hasAuth, isDowngrading } = found.value;

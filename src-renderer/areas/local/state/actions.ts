@@ -1,7 +1,7 @@
 import type { LinkFault } from '@shared/contract/links';
 import { defaultTuning } from '@shared/contract/local';
 import type { CreateCluster } from '@shared/contract/local';
-import type { FailureTitle } from '../../../actions/under-way';
+import type { FailureTitle } from '../../../actions/pending-actions';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';

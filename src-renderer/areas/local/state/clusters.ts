@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { useUnderWay } from '../../../actions/under-way';
+import { usePendingActions } from '../../../actions/pending-actions';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
 import { actions } from './actions';
@@ -44,7 +44,7 @@ export const useClusters = defineStore('clusters', () => {
     openArea('members');
   }
 
-  const { busy, act, run } = useUnderWay();
+  const { busy, act, run } = usePendingActions();
 
   const createOpen = ref(false);
   /** Opens the dialog that creates a cluster, wherever the user is. */

@@ -3,7 +3,7 @@ import { quotaOf } from '@shared/contract/local';
 import { type MembersState, NO_MEMBER, onePerMember, votersOf } from '@shared/contract/members';
 import { refusesDeletionsWhenFull } from '@shared/etcd/known-bugs';
 import { computed, ref, watch } from 'vue';
-import { useUnderWay } from '../../../actions/under-way';
+import { usePendingActions } from '../../../actions/pending-actions';
 import { useConnection } from '../../../connection/current';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
@@ -22,7 +22,7 @@ import { useTakenSteps } from './taken-steps';
 /** The alarms of a cluster: which members raised them, what to do in which order, and what of that is done already. */
 const { state } = defineProps<{ state: MembersState | null }>();
 const connection = useConnection();
-const underWay = useUnderWay();
+const underWay = usePendingActions();
 const steps = useTakenSteps();
 const { taken } = steps;
 /** A step belongs to the cluster where it began. */

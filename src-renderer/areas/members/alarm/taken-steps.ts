@@ -29,7 +29,7 @@ export const useTakenSteps = defineStore('members.takenSteps', () => {
     of: subject.value,
     revision: (members.state?.rows ?? [])
       .map(({ status }) => BigInt(status?.revision ?? 0))
-      .reduce((most, each) => (each > most ? each : most), last?.of === subject.value ? last.revision : 0n),
+      .reduce((max, each) => (each > max ? each : max), last?.of === subject.value ? last.revision : 0n),
   }));
   watch([subject, hasEnded, () => reached.value.revision], () => taken.clear());
   return { taken, subject };

@@ -81,7 +81,7 @@ export function cellOf(column: ColumnId, { row, view }: MemberEntry): Cell {
   if (column === 'role') return view ? text(t(`members.role.${view.role}`)) : unknown;
   if (column === 'health') return healthCell(row, view);
   if (column === 'errors' && view?.role === 'unlisted') return text(t('members.roleHint.unlisted'));
-  // Of a process of ours, its state says why it does not answer.
+  // For a local node, the state of its process explains why it does not answer.
   if (column === 'errors' && row.failure && !view?.node) return text(failureSentence(row.failure));
   if (column === 'roundTrip') {
     return row.roundTripMs === null

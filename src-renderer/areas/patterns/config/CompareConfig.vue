@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { LONGEST_PREFIX, type Site, site } from '@shared/contract/patterns';
+import { MAX_PREFIX_LENGTH, type Site, site } from '@shared/contract/patterns';
 import { isSetting } from '@shared/patterns/config';
 import * as v from 'valibot';
 import { computed, ref, shallowRef, watch } from 'vue';
@@ -18,7 +18,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import KeyText from '../../../values/KeyText.vue';
 import SecretsButton from '../../../values/SecretsButton.vue';
 import { compareTexts } from '../../../words/format';
-import { type ConfigEditor, LONGEST_VALUE } from './editor';
+import { type ConfigEditor, MAX_VALUE_LENGTH } from './editor';
 import { hasSecret } from './reading';
 
 /** A button that compares the configuration with another prefix, in any cluster. */
@@ -26,7 +26,7 @@ const { editor, isStale } = defineProps<{ editor: ConfigEditor; isStale?: boolea
 const connection = useConnection();
 
 /** Rows, and characters of a value, that are shown. */
-const [MOST, LONGEST] = [200, 400];
+const [MAX_ROWS, MAX_LENGTH] = [200, 400];
 
 const open = ref(false);
 const cluster = ref(connection.ref ? nameOf(connection.ref) : '');
@@ -39,7 +39,7 @@ const chosen = computed(
 const prefix = ref(editor.prefix);
 const typed = computed((): Site => ({ pattern: 'config', prefix: prefix.value }));
 const mistake = computed(() =>
-  v.is(site, typed.value) ? null : t('patterns.open.bad', { most: LONGEST_PREFIX }),
+  v.is(site, typed.value) ? null : t('patterns.open.bad', { max: MAX_PREFIX_LENGTH }),
 );
 
 const other = shallowRef<{ connection: ConnectionRef; site: Site } | null>(null);
@@ -65,9 +65,11 @@ const rows = computed(() => {
 const hasSecrets = computed(() => rows.value.some(({ here, there }) => [here, there].some(hasSecret)));
 /** Shorter when many cells are slow to draw (see `shortened`), so that together they take no longer than one setting can. */
 const longest = computed(() => {
-  const cells = rows.value.slice(0, MOST).flatMap(({ name, here, there }) => [name, here ?? '', there ?? '']);
-  const slow = cells.map((text) => text.slice(0, LONGEST)).filter((text) => /\P{ASCII}/u.test(text));
-  return slow.join('').length > LONGEST_VALUE ? Math.floor(LONGEST_VALUE / slow.length) : LONGEST;
+  const cells = rows.value
+    .slice(0, MAX_ROWS)
+    .flatMap(({ name, here, there }) => [name, here ?? '', there ?? '']);
+  const slow = cells.map((text) => text.slice(0, MAX_LENGTH)).filter((text) => /\P{ASCII}/u.test(text));
+  return slow.join('').length > MAX_VALUE_LENGTH ? Math.floor(MAX_VALUE_LENGTH / slow.length) : MAX_LENGTH;
 });
 </script>
 
@@ -99,7 +101,7 @@ const longest = computed(() => {
         </tr>
       </thead>
       <tbody>
-        <tr v-for="{ name, here, there } in rows.slice(0, MOST)" :key="name" class="border-t border-line">
+        <tr v-for="{ name, here, there } in rows.slice(0, MAX_ROWS)" :key="name" class="border-t border-line">
           <td
             v-for="([text = null, beside], index) in [[name], [here, there], [there, here]]"
             :key="index"
@@ -120,8 +122,8 @@ const longest = computed(() => {
         </tr>
       </tbody>
     </table>
-    <p v-if="state?.status === 'live' && rows.length > MOST" class="text-sm text-ink-muted">
-      {{ t('patterns.compare.more', { n: rows.length - MOST }) }}
+    <p v-if="state?.status === 'live' && rows.length > MAX_ROWS" class="text-sm text-ink-muted">
+      {{ t('patterns.compare.more', { n: rows.length - MAX_ROWS }) }}
     </p>
     <template #footer>
       <p class="mr-auto text-sm text-ink-muted">{{ t('patterns.compare.hint') }}</p>

@@ -13,7 +13,7 @@ import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { compareTexts, shortened } from '../../../words/format';
-import { type ConfigEditor, LONGEST_VALUE } from './editor';
+import { type ConfigEditor, MAX_VALUE_LENGTH } from './editor';
 import { readingOf } from './reading';
 import SettingRow from './SettingRow.vue';
 
@@ -21,7 +21,7 @@ import SettingRow from './SettingRow.vue';
 const { editor, apps } = defineProps<{ editor: ConfigEditor; apps: readonly string[] }>();
 
 /** Settings that are shown at once, and how many deserve a filter. */
-const [MOST, FEW] = [100, 10];
+const [MAX, FEW] = [100, 10];
 /** A choice of a select counts as this many characters, because its label is masked and shortened even while it is hidden. */
 const CHOICE = 40;
 
@@ -40,15 +40,15 @@ const matching = computed(() =>
 /** How slow a setting is to draw, in characters: see `shortened`. In ASCII only lines and tabs count, and a value that is too long is not drawn. */
 function weightOf(name: string): number {
   const text = readingOf(editor.saved(name)).plain ?? '';
-  const drawn = text.length <= LONGEST_VALUE ? text : '';
+  const drawn = text.length <= MAX_VALUE_LENGTH ? text : '';
   const characters = /\P{ASCII}/u.test(drawn) ? drawn.length : drawn.split(/[\n\t]/).length - 1;
   return Math.max(characters, CHOICE * (properties.value.get(name)?.enum?.length ?? 0));
 }
 /** Together they are no slower to draw than the slowest setting can be. */
 const first = computed(() => {
   const taken = new Set<string>();
-  let left = LONGEST_VALUE;
-  for (const name of matching.value.slice(0, MOST)) {
+  let left = MAX_VALUE_LENGTH;
+  for (const name of matching.value.slice(0, MAX)) {
     const weight = weightOf(name);
     if (weight > left) continue;
     left -= weight;

@@ -21,7 +21,7 @@ const { editor, history } = defineProps<{
 
 const asked = shallowRef<{ readonly title: string; readonly edits: readonly Draft[] } | null>(null);
 
-const MOST_KEYS = 5;
+const MAX_KEYS = 5;
 const hadKeysBefore = ({ revision }: SiteChange) =>
   [...editor.entries.values()].some(({ createRevision }) => BigInt(createRevision) < BigInt(revision));
 /** A trial has buttons of its own, and a change that only created all keys is where the configuration began. */
@@ -74,7 +74,7 @@ const changes = computed(() =>
       </p>
       <p v-if="isSum" class="text-warn">{{ t('patterns.history.sum') }}</p>
       <p
-        v-for="{ name, before, after } in keys.slice(0, MOST_KEYS)"
+        v-for="{ name, before, after } in keys.slice(0, MAX_KEYS)"
         :key="name"
         class="truncate text-ink-muted"
       >
@@ -91,8 +91,8 @@ const changes = computed(() =>
           <KeyText class="text-ink" :text="editor.briefly(after, 60, before)" one-line
         /></template>
       </p>
-      <p v-if="keys.length > MOST_KEYS" class="text-ink-muted">
-        {{ t('patterns.history.more', { n: keys.length - MOST_KEYS }) }}
+      <p v-if="keys.length > MAX_KEYS" class="text-ink-muted">
+        {{ t('patterns.history.more', { n: keys.length - MAX_KEYS }) }}
       </p>
       <p v-if="reversal && mayLoseLease" class="text-xs text-ink-faint">
         {{ t('patterns.history.leaseEnded') }}

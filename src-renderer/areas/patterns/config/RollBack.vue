@@ -17,10 +17,10 @@ const { editor, title, edits } = defineProps<{
 }>();
 const emit = defineEmits<{ close: [] }>();
 
-const MOST_SHOWN = 100;
+const MAX_SHOWN = 100;
 /** The keys with a warning come first, so that a long list does not hide them. */
 const shown = computed(() =>
-  [...edits.filter(leaseWarning), ...edits.filter((edit) => !leaseWarning(edit))].slice(0, MOST_SHOWN),
+  [...edits.filter(leaseWarning), ...edits.filter((edit) => !leaseWarning(edit))].slice(0, MAX_SHOWN),
 );
 
 const isOvertaken = computed(() => edits.some(editor.isOvertaken));
@@ -60,8 +60,8 @@ function confirm(): void {
         </p>
         <p v-if="leaseWarning(edit)" class="text-warn">{{ leaseWarning(edit) }}</p>
       </li>
-      <li v-if="edits.length > MOST_SHOWN" class="text-ink-muted">
-        {{ t('patterns.history.more', { n: edits.length - MOST_SHOWN }) }}
+      <li v-if="edits.length > MAX_SHOWN" class="text-ink-muted">
+        {{ t('patterns.history.more', { n: edits.length - MAX_SHOWN }) }}
       </li>
     </ul>
     <template #footer>

@@ -14,7 +14,7 @@ import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
-import { type ConfigEditor, LONGEST_VALUE } from './editor';
+import { type ConfigEditor, MAX_VALUE_LENGTH } from './editor';
 import { hasSecret, readingOf } from './reading';
 
 /** One setting, with the control that suits its type. A type that was only guessed warns and forbids nothing. */
@@ -45,7 +45,7 @@ const isEditable = computed(() => {
   if (draft.value && isTyped.value) return true;
   return (
     !plain.value.includes('\0') &&
-    savedText.value.length <= LONGEST_VALUE &&
+    savedText.value.length <= MAX_VALUE_LENGTH &&
     savedText.value.search(SIGNS) < 0
   );
 });

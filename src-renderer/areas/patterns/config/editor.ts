@@ -16,7 +16,7 @@ import { hasSecret, readingOf } from './reading';
 import { useEntries } from './entries';
 
 /** A longer value needs a real editor. Characters. */
-export const LONGEST_VALUE = 20_000;
+export const MAX_VALUE_LENGTH = 20_000;
 
 /** An edit, the cluster that its key was read from, the value that it had there, and its lease there. */
 export type Draft = Edit & {

@@ -9,7 +9,7 @@ interface Reading {
 }
 
 /** The largest configuration fits twice, in escaped characters. */
-const MOST = { values: 10_000, characters: 2 ** 23 };
+const LIMITS = { values: 10_000, characters: 2 ** 23 };
 const known = new Map<string, Reading>();
 let characters = 0;
 
@@ -18,7 +18,7 @@ export function readingOf(value: string | null): Reading {
   value ??= '';
   const found = known.get(value);
   if (found) return found;
-  if (known.size > MOST.values || characters > MOST.characters) {
+  if (known.size > LIMITS.values || characters > LIMITS.characters) {
     known.clear();
     characters = 0;
   }

@@ -37,7 +37,7 @@ const begin = (lesson: Lesson) =>
   playgrounds.teach(pattern, async (to) => {
     if ('checksTokens' in lesson) await engine.patterns.fence({ ...to, checksTokens: lesson.checksTokens });
     if ('action' in lesson) await engine.patterns.act({ ...to, client: null, action: lesson.action });
-    // The command kills in the cluster on show, which may be another one by now.
+    // The command kills in the current cluster, which may be another one by now.
     else if (isSameConnection(to.connection, connection.ref)) runCommand('local.killLeader');
   });
 

@@ -6,7 +6,7 @@ import { patternIcons } from '../state/icons';
 import { usePlaygrounds } from '../state/playgrounds';
 import { lookOf } from './client-look';
 
-/** Each playground in one line, by the client that matters most. The audience's link shows no keys, and so none of this. */
+/** Each playground in one line, by the client that matters most. The audience URL shows no keys, and so none of this. */
 defineOptions({ inheritAttrs: false });
 const playgrounds = isAudience ? null : usePlaygrounds();
 const tiles = computed(() =>

@@ -13,7 +13,7 @@ interface ClientLook {
   readonly mistake: string | null;
 }
 
-/** How a client is, in a word and a colour. */
+/** A client's state as a word and a colour. */
 export function lookOf({
   role,
   condition,

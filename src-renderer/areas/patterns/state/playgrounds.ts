@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ClientAction, ClientRole, Pattern } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
 import { computed, reactive } from 'vue';
-import { useUnderWay } from '../../../actions/under-way';
+import { usePendingActions } from '../../../actions/pending-actions';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -14,7 +14,7 @@ type Call = (to: { connection: ConnectionRef; pattern: Pattern }) => Promise<unk
 /** The playgrounds that run on the window's connection. */
 export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
   const connection = useConnection();
-  const { run, busy } = useUnderWay();
+  const { run, busy } = usePendingActions();
   const feed = useLiveOf(
     () => connection.ref,
     (to, signal) => engine.patterns.playgrounds({ connection: to }, { signal }),

@@ -1,4 +1,4 @@
-import { MOST_ASKED } from '@shared/contract/patterns';
+import { MAX_ASKED } from '@shared/contract/patterns';
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef } from 'vue';
 import { useConnection } from '../../../connection/current';
@@ -10,7 +10,7 @@ type TimeLeft = Awaited<ReturnType<typeof engine.patterns.timeLeft>>[number];
 /** An older answer is not shown as the time that is left. Milliseconds. */
 const FRESH_MS = 3500;
 
-/** Ticks once a second while anybody listens. etcd does not announce renewals, so each tick asks for the leases in sight. */
+/** Ticks once a second while anybody listens. etcd does not announce renewals, so each tick asks for the leases in view. */
 const useTicks = defineStore('patterns.seconds', () => {
   const connection = useConnection();
   const now = ref(engineNow());
@@ -21,7 +21,7 @@ const useTicks = defineStore('patterns.seconds', () => {
 
   async function tick(): Promise<void> {
     now.value = engineNow();
-    const leases = [...new Set([...listeners].flatMap((lease) => lease() ?? []))].slice(0, MOST_ASKED);
+    const leases = [...new Set([...listeners].flatMap((lease) => lease() ?? []))].slice(0, MAX_ASKED);
     if (isAsking || leases.length === 0 || !connection.ref || document.hidden) return;
     isAsking = true;
     const left = await engine.patterns.timeLeft({ connection: connection.ref, leases }).catch(() => []);

@@ -1,7 +1,7 @@
 import type { Terminal } from '@xterm/xterm';
 
 /** Xterm announces 20 lines at most, so this bounds all that it announces. Characters. */
-const LONGEST_LINE = 200;
+const MAX_LINE_LENGTH = 200;
 
 /** What tells xterm's live region of each printed character. Xterm does not publish it. */
 interface Core {
@@ -16,6 +16,6 @@ export function limitAnnouncements(terminal: Terminal): void {
   terminal.onLineFeed(() => (length = 0));
   printed.fire = (char) => {
     fire(char);
-    if (++length % LONGEST_LINE === 0) fire('\n');
+    if (++length % MAX_LINE_LENGTH === 0) fire('\n');
   };
 }

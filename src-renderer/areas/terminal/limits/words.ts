@@ -5,7 +5,7 @@ interface Selection {
   _getWordAt(...where: unknown[]): unknown;
 }
 
-const MOST_ROWS = 500;
+const MAX_ROWS = 500;
 
 /**
  * Makes a double click in an open terminal follow a word for 500 rows at most in each direction. xterm calls itself for each row, so
@@ -16,7 +16,7 @@ export function limitWords(terminal: Terminal): void {
   const wordAt = selection._getWordAt.bind(selection);
   let rows = 0;
   selection._getWordAt = (...where) => {
-    if (rows > MOST_ROWS) return undefined;
+    if (rows > MAX_ROWS) return undefined;
     rows++;
     try {
       return wordAt(...where);

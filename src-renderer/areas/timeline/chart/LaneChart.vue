@@ -86,7 +86,7 @@ function paint(): void {
   sheet.use('accent').fillRect(from, 0, sheet.xOf(range.value.to) - from, height.value);
 }
 
-/** The copy stays in sight while the lanes scroll. `rows` is its height in device pixels. */
+/** The copy stays in view while the lanes scroll. `rows` is its height in device pixels. */
 function copyAxis(chart: HTMLCanvasElement, rows: number): void {
   if (!axis.value) return;
   axis.value.width = chart.width;

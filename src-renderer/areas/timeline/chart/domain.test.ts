@@ -50,9 +50,9 @@ describe('the marks of the axis', () => {
 
   it('are never more than there is room for', () => {
     for (let length = 100; length < 6e11; length *= 1.7)
-      for (const most of [1, 3, 8]) {
-        const marks = marksOf({ from: start0, to: start0 + length }, most);
-        expect(marks.length).toBeLessThanOrEqual(most + 1);
+      for (const max of [1, 3, 8]) {
+        const marks = marksOf({ from: start0, to: start0 + length }, max);
+        expect(marks.length).toBeLessThanOrEqual(max + 1);
       }
   });
 });

@@ -7,13 +7,13 @@ export interface Domain {
 }
 
 /** Less is not worth a look: etcd's own times have microseconds. */
-const SHORTEST = 100;
+const MIN_SPAN = 100;
 /** A week. */
-const LONGEST = 7 * 24 * 3600 * 1e6;
+const MAX_SPAN = 7 * 24 * 3600 * 1e6;
 
 /** Shorter by `factor`, or longer for one below 1; the time at `share` of the width stays where it is. */
 export function zoomed({ from, to }: Domain, factor: number, share = 0.5): Domain {
-  const length = Math.min(LONGEST, Math.max(SHORTEST, (to - from) / factor));
+  const length = Math.min(MAX_SPAN, Math.max(MIN_SPAN, (to - from) / factor));
   const fixed = from + (to - from) * share;
   return { from: fixed - length * share, to: fixed + length * (1 - share) };
 }
@@ -47,9 +47,9 @@ export interface Mark {
   readonly text: string;
 }
 
-/** Marks at round times of the user's clock, at most `most` of them. */
-export function marksOf({ from, to }: Domain, most: number): readonly Mark[] {
-  const step = STEPS.find((each) => (to - from) / each <= most) ?? LONGEST;
+/** Marks at round times of the user's clock, at most `max` of them. */
+export function marksOf({ from, to }: Domain, max: number): readonly Mark[] {
+  const step = STEPS.find((each) => (to - from) / each <= max) ?? MAX_SPAN;
   const zone = new Date(from / MS).getTimezoneOffset() * MINUTE;
   const first = Math.ceil((from - zone) / step) * step + zone;
   const count = Math.max(0, Math.floor((to - first) / step) + 1);

@@ -3,7 +3,7 @@ import { t } from '../../../i18n/text';
 import { formatMicros, formatNumber } from '../../../words/format';
 import { CLIENT_ROW, type Sheet } from './sheet';
 
-/** Of a row's bars; its legend is above them. Px. */
+/** The height of a row's bars; its legend is above them. Px. */
 const HIGH = CLIENT_ROW - 17;
 /** Where the logarithmic scale of latencies begins. Microseconds. */
 const FASTEST = 100;
@@ -17,9 +17,9 @@ interface Series {
 
 /** Draws two rows from `top` on: writes and failures a second, and latency. */
 export function drawClients(sheet: Sheet, bars: readonly ClientBar[], top: number): void {
-  const most = (figure: (bar: ClientBar) => number) => Math.round(Math.max(0, ...bars.map(figure)));
-  const [writes, failed] = [most((bar) => bar.writesPerSecond), most((bar) => bar.failedPerSecond)];
-  const both = most((bar) => bar.writesPerSecond + bar.failedPerSecond) || 1;
+  const max = (figure: (bar: ClientBar) => number) => Math.round(Math.max(0, ...bars.map(figure)));
+  const [writes, failed] = [max((bar) => bar.writesPerSecond), max((bar) => bar.failedPerSecond)];
+  const both = max((bar) => bar.writesPerSecond + bar.failedPerSecond) || 1;
   drawRow(sheet, bars, top, t('timeline.clients.writes'), [
     {
       colour: 'ok',
@@ -33,11 +33,11 @@ export function drawClients(sheet: Sheet, bars: readonly ClientBar[], top: numbe
     },
   ]);
   const scaled = (micros = 0) => Math.log(Math.max(1, micros / FASTEST));
-  const slowest = scaled(most((bar) => bar.latency?.p99 ?? 0)) || 1;
+  const slowest = scaled(max((bar) => bar.latency?.p99 ?? 0)) || 1;
   const latency = (figure: 'p50' | 'p99', colour: string): Series => ({
     colour,
     legend: t(`timeline.clients.${figure}`, {
-      time: formatMicros(most((bar) => bar.latency?.[figure] ?? 0)),
+      time: formatMicros(max((bar) => bar.latency?.[figure] ?? 0)),
     }),
     shareOf: (bar) => scaled(bar.latency?.[figure]) / slowest,
   });

@@ -11,7 +11,7 @@ import { AXIS, BAND, CLIENT_ROW, LANE, type Sheet } from './sheet';
 /** Px between two marks of the axis, at least. */
 const MARK_AIR = 110;
 /** No text fits into less. Px. */
-const LEAST_TEXT = 30;
+const MIN_TEXT = 30;
 
 const fills: Readonly<Record<Phase, string>> = {
   leader: 'leader-fill',
@@ -41,8 +41,8 @@ export function namesWidth({ lanes, clients }: Picture): number {
 export function draw(sheet: Sheet, picture: Picture, cursor: number | null): void {
   const tops = new Map(picture.lanes.map(({ node }, index) => [node, FLAGS + (index + 1) * LANE - BAND]));
   const bottom = heightOf(picture) - AXIS;
-  const isInSight = (at: number) => at >= sheet.domain.from && at <= sheet.domain.to;
-  const marks = picture.marks.filter(({ at }) => isInSight(at));
+  const isVisible = (at: number) => at >= sheet.domain.from && at <= sheet.domain.to;
+  const marks = picture.marks.filter(({ at }) => isVisible(at));
   drawAxis(sheet, bottom);
   for (const { node, spans } of picture.lanes) {
     const top = tops.get(node) ?? 0;
@@ -65,14 +65,14 @@ export function draw(sheet: Sheet, picture: Picture, cursor: number | null): voi
       top + BAND,
     );
   if (picture.clients) drawClients(sheet, picture.clients, bottom - 2 * CLIENT_ROW);
-  if (cursor !== null && isInSight(cursor))
+  if (cursor !== null && isVisible(cursor))
     sheet.use('accent').fillRect(sheet.xOf(cursor) - 1, 0, 2, bottom + 4);
 }
 
 function drawAxis(sheet: Sheet, bottom: number): void {
   let free = sheet.left;
-  const most = Math.max(2, Math.floor((sheet.width - sheet.left) / MARK_AIR));
-  for (const { at, text } of marksOf(sheet.domain, most)) {
+  const max = Math.max(2, Math.floor((sheet.width - sheet.left) / MARK_AIR));
+  for (const { at, text } of marksOf(sheet.domain, max)) {
     const x = Math.round(sheet.xOf(at));
     sheet.use('line').fillRect(x, 0, 1, bottom + 4);
     const { width } = sheet.context.measureText(text);
@@ -93,7 +93,7 @@ function drawSpan(sheet: Sheet, { from, to, phase, term, isCutOff }: Span, top: 
   }
   // A leader that is cut off still believes that it leads.
   const context = sheet.use(isCutOff && phase !== 'leader' ? 'cutoff' : fills[phase]);
-  if (width < LEAST_TEXT) {
+  if (width < MIN_TEXT) {
     context.fillRect(left, top, width, BAND);
     return;
   }

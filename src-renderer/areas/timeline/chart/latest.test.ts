@@ -1,7 +1,7 @@
 import { flushPromises } from '@vue/test-utils';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
 import { effectScope, ref } from 'vue';
-import { LinkLost } from '../../../rpc/failure';
+import { TransportLost } from '../../../rpc/failure';
 import { dismissToast, toasts } from '../../../ui/overlays/toast';
 import { useLatest } from './latest';
 
@@ -35,7 +35,7 @@ it('a failure is announced once, although the question keeps changing', async ()
 });
 
 it.each([
-  ['a lost link', new LinkLost()],
+  ['a lost link', new TransportLost()],
   ['a closed list', Object.assign(new Error(), { code: 'NOT_FOUND', data: { what: 'list', name: 'a' } })],
 ])('%s is left to the stream of the list', async (_, error) => {
   await failing(error);

@@ -1,5 +1,5 @@
 import { onScopeDispose, shallowRef, type ShallowRef, watch } from 'vue';
-import { failureOf, LinkLost } from '../../../rpc/failure';
+import { failureOf, TransportLost } from '../../../rpc/failure';
 import { keepEqual } from '../../../rpc/keep-equal';
 import { announceFailure } from '../../../words/announce';
 
@@ -27,7 +27,7 @@ export function useLatest<Q, A>(
       isFailing = false;
     } catch (error) {
       // When the list is closed or the link broke, its stream says so, and its next version asks again.
-      if (!(error instanceof LinkLost) && failureOf(error)?.code !== 'NOT_FOUND') {
+      if (!(error instanceof TransportLost) && failureOf(error)?.code !== 'NOT_FOUND') {
         if (!isFailing) announceFailure(error);
         isFailing = true;
       }

@@ -1,8 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { MOST_IMPORTED } from '@shared/contract/timeline';
+import { MAX_IMPORTED } from '@shared/contract/timeline';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
-import { useUnderWay } from '../../../actions/under-way';
+import { usePendingActions } from '../../../actions/pending-actions';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { randomName } from '../../../rpc/wire';
@@ -13,7 +13,7 @@ const CHUNK = 2 ** 17;
 
 /** What a window does with recordings. */
 export const useRecordings = defineStore('recordings', () => {
-  const { run, busy } = useUnderWay();
+  const { run, busy } = usePendingActions();
   /** The ID of the one that is open. */
   const chosen = ref<string | null>(null);
   /** The import under way, with the share of its bytes that is sent. */
@@ -25,7 +25,7 @@ export const useRecordings = defineStore('recordings', () => {
     if (importing.value || files.length === 0) return;
     const total = files.reduce((sum, { size }) => sum + size, 0);
     error.value = null;
-    if (total === 0 || total > MOST_IMPORTED) {
+    if (total === 0 || total > MAX_IMPORTED) {
       error.value = { code: 'IMPORT_REFUSED', data: { why: total === 0 ? 'no-json' : 'too-large' } };
       return;
     }

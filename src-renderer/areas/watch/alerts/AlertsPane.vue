@@ -9,7 +9,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiEmpty from '../../../ui/UiEmpty.vue';
 import { announceFailure } from '../../../words/announce';
 import { useWatchFilter } from '../filter/filter';
-import SidePane from '../pane/SidePane.vue';
+import UiSidePane from '../../../ui/UiSidePane.vue';
 import AlertDialog from './AlertDialog.vue';
 import AlertItem from './AlertItem.vue';
 import { useAlerts } from './alerts';
@@ -31,7 +31,7 @@ const remove = (alert: string) => engine.watch.removeAlert({ watch, alert }).cat
 </script>
 
 <template>
-  <SidePane :title="t('watch.alert.title')">
+  <UiSidePane :title="t('watch.alert.title')">
     <template #actions>
       <UiButton size="sm" :icon="Plus" @click="add">{{ t('watch.alert.new') }}</UiButton>
     </template>
@@ -53,5 +53,5 @@ const remove = (alert: string) => engine.watch.removeAlert({ watch, alert }).cat
       :has-search="filter.typed !== ''"
       @done="edited = null"
     />
-  </SidePane>
+  </UiSidePane>
 </template>

@@ -1,7 +1,7 @@
 import type { WatchEvent } from '@shared/contract/watch';
 import { onScopeDispose, shallowReadonly, shallowRef, type ShallowRef, watch } from 'vue';
 import { engine } from '../../../rpc/engine';
-import { readAgainWhenLinked } from '../../../rpc/read-again';
+import { readAgainOnReconnect } from '../../../rpc/read-again';
 
 /** The state of loading a whole event. */
 export type EventState =
@@ -30,7 +30,7 @@ export function useEvent(which: () => { watch: string; seq: number }): Readonly<
     },
     { immediate: true },
   );
-  readAgainWhenLinked(
+  readAgainOnReconnect(
     () => (state.value.kind === 'failed' ? state.value.error : null),
     () => load(abort.signal),
   );

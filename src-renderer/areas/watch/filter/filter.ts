@@ -36,7 +36,7 @@ export function changeChoiceOf(changes: readonly KeyChangeKind[]): ChangeChoice 
   return changeChoiceNames.find((name) => changeChoices[name].join() === changes.join()) ?? 'all';
 }
 
-/** So many bytes always fit into a pattern, with a star after them. */
+/** This many bytes always fit into a pattern, with a star after them. */
 const PATTERN_BYTES = MAX_RULE_TEXT / 4 - 1;
 
 const storedFilter = v.fallback(

@@ -7,7 +7,7 @@ import { useLiveOf } from '../../../rpc/live';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
 import { useWatchFilter } from '../filter/filter';
-import SidePane from '../pane/SidePane.vue';
+import UiSidePane from '../../../ui/UiSidePane.vue';
 import BusiestKeys from './BusiestKeys.vue';
 import RateChart from './RateChart.vue';
 
@@ -26,7 +26,7 @@ const counts = computed(() => [
 </script>
 
 <template>
-  <SidePane :title="t('watch.summary.title')">
+  <UiSidePane :title="t('watch.summary.title')">
     <dl class="grid grid-cols-3 gap-2 px-3 pt-3">
       <div v-for="{ name, count } in counts" :key="name">
         <dt class="text-xs text-ink-muted">{{ name }}</dt>
@@ -45,5 +45,5 @@ const counts = computed(() => [
       <BusiestKeys v-if="state.keys > 0" class="flex-1" :rows="state.busiest" />
     </template>
     <p v-else class="p-3 text-ink-muted">{{ t('watch.details.loading') }}</p>
-  </SidePane>
+  </UiSidePane>
 </template>

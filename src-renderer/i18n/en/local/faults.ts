@@ -3,7 +3,7 @@ export default {
   label: 'Faults',
   cut: 'cut',
   fine: 'fine',
-  jitter: '{least} to {most}',
+  jitter: '{min} to {max}',
   rate: '{rate}/s',
   flap: '{up} up, {down} down',
   cutOff: '{node} is cut off',

@@ -9,7 +9,7 @@ export default {
   removeNode: 'Remove from the cluster…',
   moveNode: 'Change ports…',
   needsOthers: 'To change the membership, another node must be healthy and have a leader',
-  most: 'A cluster has at most {n} nodes',
+  maxNodes: 'A cluster has at most {n} nodes',
   down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
   downWithoutLeader: 'Start {nodes} first: a node can join only while the cluster has a leader',
   whenAllUp: 'That assumes that all members are up, and one may be down now.',

@@ -23,7 +23,7 @@ export function steadyHeights(doc: Text, chunkEnds: readonly number[]): Extensio
   return EditorView.decorations.of(Decoration.set(blocks));
 }
 
-/** Sides that had the same heights and lines in sight so often, in so many of the last alignments, go in a circle. */
+/** Sides that had the same heights and lines in view so often, in this many of the last alignments, go in a circle. */
 const CIRCLE = { repeats: 4, among: 32 };
 
 /** Stops a diff from aligning its sides when that goes in a circle, as wrong guesses can still make it. `measure` is not a public API. */

@@ -1,7 +1,7 @@
 import { Change, diff } from '@codemirror/merge';
 
 /** After this time, each part that is left counts as one change. Milliseconds. */
-const MOST_MS = 250;
+const MAX_MS = 250;
 
 /**
  * The library compares parts of up to this many characters. It ignores its timeout in texts that repeat themselves, and its
@@ -18,7 +18,7 @@ const AROUND = 120;
 
 /** What has changed between two texts. Large texts with little in common get a rough diff. */
 export function limitedDiff(before: string, after: string): readonly Change[] {
-  const until = performance.now() + MOST_MS;
+  const until = performance.now() + MAX_MS;
   const changesIn = (whole: Change): readonly Change[] => {
     const part = trimmed(before, after, whole);
     const { fromA, toA, fromB, toB } = part;

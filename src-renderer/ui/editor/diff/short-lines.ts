@@ -6,7 +6,7 @@ import type { ShownDiff } from './shown-diff';
  * CodeMirror draws only a part of a line with 20,000 characters or more, and guesses the height of the rest. Side by side, each
  * guess makes the other side guess again, without end.
  */
-const LONGEST_LINE = 10_000;
+const MAX_LINE_LENGTH = 10_000;
 
 /** The same diff with breaks in its long lines. Unchanged text breaks at the same places on both sides, so no break is a change. */
 export function withShortLines(diff: ShownDiff): ShownDiff {
@@ -43,15 +43,15 @@ class Side {
 /** Breaks the lines of a text whose first line begins in that column. */
 function broken(text: string, column: number): string {
   const lines: string[] = [];
-  let room = Math.max(0, LONGEST_LINE - column);
+  let room = Math.max(0, MAX_LINE_LENGTH - column);
   for (let line of text.split('\n')) {
-    for (; line.length > room; room = LONGEST_LINE) {
+    for (; line.length > room; room = MAX_LINE_LENGTH) {
       const end = room - Number(isInsideLetter(line, room));
       lines.push(line.slice(0, end));
       line = line.slice(end);
     }
     lines.push(line);
-    room = LONGEST_LINE;
+    room = MAX_LINE_LENGTH;
   }
   return lines.join('\n');
 }

@@ -10,12 +10,12 @@ export interface ShownDiff {
 }
 
 /** On each side. The library marks all lines of a change whenever the user scrolls: 240,000 take half a second. */
-const MOST_CHANGED_LINES = 25_000;
+const MAX_CHANGED_LINES = 25_000;
 
 /** Compares two texts, and ends both where too many lines have changed. */
 export function shownDiff(before: string, after: string): ShownDiff {
   const changes = limitedDiff(before, after);
-  let left = MOST_CHANGED_LINES;
+  let left = MAX_CHANGED_LINES;
   for (const [at, { fromA, toA, fromB, toB }] of changes.entries()) {
     const [a, b] = [firstLines(before.slice(fromA, toA), left), firstLines(after.slice(fromB, toB), left)];
     const [endA, endB] = [fromA + a.length, fromB + b.length];
@@ -28,10 +28,10 @@ export function shownDiff(before: string, after: string): ShownDiff {
   return { before, after, changes, isCut: false };
 }
 
-/** The longest beginning of a text that has at most so many line ends. */
-function firstLines(text: string, most: number): { readonly length: number; readonly lineEnds: number } {
+/** The longest beginning of a text that has at most this many line ends. */
+function firstLines(text: string, max: number): { readonly length: number; readonly lineEnds: number } {
   let lineEnds = 0;
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1), lineEnds++)
-    if (lineEnds === most) return { length: at, lineEnds };
+    if (lineEnds === max) return { length: at, lineEnds };
   return { length: text.length, lineEnds };
 }

@@ -1,0 +1,38 @@
+import { jsonOf } from '@shared/values/json';
+import { membersOf } from '../json-members';
+
+/** Larger values are not read, because that cannot be done in slices. Bytes. */
+export const MAX_PARSED = 2 ** 20;
+
+/** The end of a number that is not written as a plain integer, such as `1.0`, `1e3` or `-0`. */
+const NOT_PLAIN_INTEGER = /(?:\d[.eE][-+\deE]*|-0)\s*[,\]}]/;
+const STRING_OR_BLANKS = /("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g;
+
+/**
+ * Reads the field at a path such as `spec.ports[0].name` or `labels["app.kubernetes.io/name"]`: the text of a string, and anything
+ * else as it is written, without blanks. The result is null when the value is not JSON or lacks the field. Of members with the same
+ * name, the last counts.
+ */
+export function fieldOf(path: string): (value: Buffer) => Buffer | null {
+  const names = [...path.matchAll(/"([^"]*)"|[^.[\]]+/g)].map(([plain, quoted]) => quoted ?? plain);
+  return (value) => {
+    if (value.length > MAX_PARSED || !/^\s*([[{]|$)/.test(value.toString('latin1', 0, 8))) return null;
+    const json = value.toString();
+    const field = names.reduce(childOf, jsonOf(json));
+    if (field === undefined) return null;
+    if (typeof field === 'string' || typeof field === 'boolean') return Buffer.from(String(field));
+    if (typeof field === 'number' && Number.isSafeInteger(field) && !NOT_PLAIN_INTEGER.test(json))
+      return Buffer.from(String(field));
+    // Parsing rounds IDs of 64 bits and respells other numbers, so these are cut out of the text. That takes a second pass.
+    return Buffer.from(names.reduce(childTextOf, json).replace(STRING_OR_BLANKS, '$1'));
+  };
+}
+
+function childOf(parent: unknown, name: string): unknown {
+  const has = parent instanceof Object && Object.prototype.propertyIsEnumerable.call(parent, name);
+  return has ? Reflect.get(parent, name) : undefined;
+}
+
+function childTextOf(json: string, name: string): string {
+  return membersOf(json).findLast((member) => member.name === name)?.value ?? '';
+}

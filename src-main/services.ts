@@ -1,0 +1,162 @@
+import { randomUUID } from 'node:crypto';
+import { join } from 'node:path';
+import type { EngineInfo } from './app/area';
+import type { HostCapabilities } from './base/host/capabilities';
+import type { DisposableStore } from './base/lifecycle';
+import { LiveValue } from './base/live';
+import type { Log } from './base/log';
+import { PerConnection } from './base/per-connection';
+import { Connections, type LocalConnections } from './connections/connections';
+import { type Etcdctl, etcdctlFor } from './connections/etcdctl-choice';
+import { RemoteConnections } from './connections/remotes';
+import { CommandLog } from './etcdctl/command-log';
+import { Jobs } from './jobs/jobs';
+import { UnfinishedJobs } from './jobs/unfinished-jobs';
+import { LocalClients } from './local/local-clients';
+import { LocalClusters } from './local/local-clusters';
+import { localShells } from './local/shell';
+import { Patterns } from './patterns/patterns';
+import type { SettingsStore } from './settings/settings';
+import { Recordings } from './timeline/recordings';
+import { Timelines } from './timeline/timelines';
+import { Toolchain } from './toolchain/toolchain';
+import { Bindings } from './values/schemas/bindings';
+import { Values } from './values/values';
+import { openWorkloads, type Workloads } from './workload/workloads';
+
+export interface ServicesOptions {
+  /** A folder that only this process uses: see `openDataFolder`. */
+  readonly dataFolder: string;
+  /** The settings in that folder; a host may need them before the engine is up. */
+  readonly settings: SettingsStore;
+  readonly host: HostCapabilities;
+  readonly log: Log;
+  /** Where to search for etcd; the process's own PATH by default. */
+  readonly path?: string;
+}
+
+/** The services that all areas share. An area takes the ones it needs and never imports another area. */
+export interface EngineServices extends ServicesOptions {
+  readonly info: EngineInfo;
+  /** Runs the long jobs of every area. */
+  readonly jobs: Jobs;
+  readonly toolchain: Toolchain;
+  readonly clusters: LocalClusters;
+  readonly remotes: RemoteConnections;
+  /** Connections to local and remote clusters alike. */
+  readonly connections: Connections;
+  readonly values: Values;
+  readonly bindings: Bindings;
+  readonly timelines: Timelines;
+  readonly recordings: Recordings;
+  readonly workloads: Workloads;
+  readonly patterns: PerConnection<Patterns>;
+  /** Records the actions of the windows. */
+  readonly commands: CommandLog;
+}
+
+/** Opens the services, and adds each one to `parts` as soon as it is open. */
+export async function openServices(
+  options: ServicesOptions,
+  parts: DisposableStore,
+): Promise<EngineServices> {
+  const { dataFolder, settings, host, log } = options;
+  const etcdPath = new LiveValue(settings.state.value.etcdPath);
+  parts.add(settings.state.onChange(() => (etcdPath.value = settings.state.value.etcdPath)));
+  const users = new LiveValue<ReadonlyMap<string, readonly string[]>>(new Map());
+  const refreshMs = () => settings.state.value.refreshMs;
+  const jobs = parts.add(new Jobs({ log, unfinished: new UnfinishedJobs(dataFolder, log) }));
+  const toolchain = parts.add(
+    await Toolchain.open({
+      folder: join(dataFolder, 'etcd'),
+      etcdPath,
+      path: options.path ?? process.env['PATH'] ?? '',
+      users,
+      jobs,
+      log,
+    }),
+  );
+  const folder = join(dataFolder, 'clusters');
+  const commands = new CommandLog({
+    endpointsOf: (id) => remotes.state.value.connections.find((each) => each.id === id)?.endpoints,
+  });
+  const linkThread = host.threads === null ? null : join(host.threads, 'links.js');
+  const clusters = parts.add(
+    await LocalClusters.open({ folder, toolchain, users, refreshMs, linkThread, commands, log }),
+  );
+  const clients = parts.add(new LocalClients(clusters.state, (cluster) => clusters.observer(cluster), log));
+  const remotes = parts.add(
+    new RemoteConnections({
+      dataFolder,
+      secrets: host.secrets(),
+      intervalMs: refreshMs,
+      etcdctl: (version) => installedEtcdctl(toolchain, version),
+      log,
+    }),
+  );
+  const connections = new Connections(localConnections(clusters, clients, toolchain), remotes);
+  const bindings = new Bindings(dataFolder, (to) => connections.has(to), log);
+  const timelines = parts.add(new Timelines(clusters, connections));
+  return {
+    ...options,
+    info: appInfo(options),
+    jobs,
+    toolchain,
+    clusters,
+    remotes,
+    connections,
+    values: parts.add(
+      new Values({ threads: host.threads, messageOf: (to, key) => bindings.messageOf(to, key) }),
+    ),
+    bindings,
+    timelines,
+    workloads: parts.add(openWorkloads({ ...options, connections, clusters, timelines })),
+    patterns: parts.add(
+      new PerConnection((to) => new Patterns(to, { ...options, connections, timelines }), Infinity),
+    ),
+    recordings: parts.add(new Recordings(join(dataFolder, 'recordings'), timelines)),
+    commands,
+  };
+}
+
+function appInfo({ host, dataFolder }: ServicesOptions): EngineInfo {
+  return {
+    host: host.kind,
+    version: host.version,
+    platform: process.platform,
+    dataFolder,
+    canOpenFolders: host.openFolder !== null,
+    canPickFiles: host.pickFile !== null,
+    terminal: host.terminal,
+    engine: randomUUID(),
+  };
+}
+
+/** The local clusters as connections. */
+function localConnections(
+  clusters: LocalClusters,
+  clients: LocalClients,
+  toolchain: Toolchain,
+): LocalConnections {
+  const shellFor = localShells(clusters.state, toolchain);
+  return {
+    has: (cluster) => clusters.state.value.clusters.some(({ id }) => id === cluster),
+    client: (cluster) => clients.client(cluster),
+    members: (cluster) => clusters.observer(cluster),
+    access: (cluster) => clients.access(cluster),
+    shell: (cluster, member) => shellFor({ kind: 'local', cluster }, member),
+  };
+}
+
+/**
+ * The etcdctl that matches a cluster's version (see `etcdctlFor`); when the version is unknown, the one that a new
+ * local cluster would use.
+ */
+async function installedEtcdctl(toolchain: Toolchain, version: string | null): Promise<Etcdctl | null> {
+  const installs = toolchain.state.value.installs.flatMap(({ path, version: own, etcdctl, problem }) =>
+    own !== null && etcdctl !== null && problem === null ? [{ path, version: own }] : [],
+  );
+  const chosen = version === null ? null : etcdctlFor(installs, version);
+  const found = await toolchain.resolve(chosen?.path ?? null).catch(() => null);
+  return found?.etcdctl ? { path: found.etcdctl, version: found.version } : null;
+}

@@ -1,0 +1,121 @@
+import { fromText, type ParsedText, hasCapital } from '@shared/bytes';
+import type { KeyValue } from '@shared/contract/keys';
+import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
+import { useSearchText } from '../../../ui/form/search-text';
+import { showToast } from '../../../ui/overlays/toast';
+import { Folders } from './folders';
+import { delimitersOf, delimitersProblem, storedSwitch, type Switch } from './grouping';
+import { tooLong } from './paths';
+
+/** What is shown beside the tree. */
+export interface Selection {
+  readonly kind: 'key' | 'folder';
+  readonly path: Uint8Array;
+}
+
+/** The view of a window on one connection; survives hiding the area. */
+export interface KeysView {
+  /** The delimiters, as text with escapes and blanks between them; '' gives a flat list. Saved in this window's storage. */
+  readonly delimiter: Readonly<Ref<string>>;
+  readonly delimiters: ComputedRef<Uint8Array[]>;
+  /** Off at first: where keys come and go, joined rows split and join with them. */
+  readonly joinChains: Switch;
+  readonly byNumber: Switch;
+  /** The text in the search field. */
+  readonly typed: Readonly<Ref<string>>;
+  /** That text as bytes, or where it is invalid. */
+  readonly parsed: ComputedRef<ParsedText>;
+  /** The bytes to search for: follows the field when the user pauses typing and the text is valid. */
+  readonly filter: Readonly<ShallowRef<Uint8Array>>;
+  /**
+   * Whether the search ignores case: unless the user asked for exact case, or typed a capital ("smart case", as in editors).
+   */
+  readonly ignoresCase: ComputedRef<boolean>;
+  /** Whether the user wants exact case, whatever they type. */
+  readonly matchCase: Readonly<Ref<boolean>>;
+  readonly selection: Readonly<ShallowRef<Selection | null>>;
+  /** The open key as it was last read, to be shown while its cluster is stopped; null when it was not there. */
+  readonly seen: ShallowRef<KeyValue | null>;
+  /** The row with the keyboard focus, by its path. */
+  readonly cursor: ShallowRef<Uint8Array | null>;
+  /** Folders the user expanded, for the current delimiter. */
+  readonly folders: Folders;
+  /** Takes the delimiter as text, which must be valid. */
+  chooseDelimiter(text: string): void;
+  /** Whether the search matches case whatever is typed. */
+  chooseCase(exact: boolean): void;
+  /** Opens a path beside the tree, or says why it cannot be opened. */
+  select(selection: Selection | null): void;
+  /** Searches for the text at once; an empty one ends the search. */
+  search(text: string): void;
+}
+
+const STORED = 'quorate.keys.delimiter';
+const NOTHING = new Uint8Array(0);
+
+/** A view of the connection `id`, for as long as the window lives. */
+export function createView(id: string): KeysView {
+  const stored = `${STORED} ${id}`;
+  const delimiter = ref(readDelimiter(localStorage.getItem(stored)));
+  const { typed, search } = useSearchText();
+  const parsed = computed(() => fromText(typed.value));
+  const filter = shallowRef<Uint8Array>(NOTHING);
+  const matchCase = ref(false);
+  const ignoresCase = computed(() => !matchCase.value && !hasCapital(filter.value));
+  const delimiters = computed(() => delimitersOf(delimiter.value));
+  const folders = new Folders();
+  /** Where keys start with the delimiter, as most do, the first folder means nothing, so it starts expanded. */
+  function openFirst(): void {
+    folders.reset(delimiters.value);
+  }
+  openFirst();
+
+  watch(
+    search,
+    (text) => {
+      const read = fromText(text);
+      if (read.ok) filter.value = read.bytes;
+    },
+    { flush: 'sync' },
+  );
+  watch(delimiter, (now) => {
+    localStorage.setItem(stored, now);
+    openFirst();
+  });
+
+  const selection = shallowRef<Selection | null>(null);
+
+  return {
+    delimiter,
+    delimiters,
+    joinChains: storedSwitch(`quorate.keys.joinChains ${id}`, false),
+    byNumber: storedSwitch(`quorate.keys.byNumber ${id}`, true),
+    typed,
+    parsed,
+    filter,
+    ignoresCase,
+    matchCase,
+    selection,
+    seen: shallowRef(null),
+    cursor: shallowRef(null),
+    folders,
+    chooseDelimiter(text) {
+      delimiter.value = text;
+    },
+    chooseCase(exact) {
+      matchCase.value = exact;
+    },
+    select(next) {
+      const disabledReason = next && tooLong(next.path);
+      if (disabledReason) showToast({ tone: 'warn', ...disabledReason });
+      else selection.value = next;
+    },
+    search(text) {
+      typed.value = text;
+    },
+  };
+}
+
+function readDelimiter(text: string | null): string {
+  return text === null || delimitersProblem(text) !== null ? '/' : text;
+}
