@@ -1,6 +1,6 @@
 /*
- * The arrows of ARCHITECTURE.md, held in every run of the tests. Each rule says why its wall stands; that each can
- * fail is proven in scripts/checks/arrows.test.ts.
+ * The import rules of ARCHITECTURE.md, each with its reason. scripts/checks/import-rules.test.ts proves that each
+ * can fail.
  */
 
 /** The engine's areas: what a user would call a capability. */
@@ -8,8 +8,8 @@ const AREAS =
   'app|settings|toolchain|local|connections|members|logs|raft|keys|values|watch|leases|etcdctl|terminal|workload|timeline|patterns|drills|jobs';
 const HOSTS = 'desktop|serve';
 
-/** The window's ground floor: what several areas share, and what knows none of them. */
-const GROUND =
+/** The window's shared layer: the folders that several areas use. */
+const SHARED_LAYER =
   'ui|rpc|i18n|words|values|actions|connection|members|navigation|settings|toolchain|jobs|lists|app';
 
 /** A package of node_modules, by name. */
@@ -89,7 +89,7 @@ module.exports = {
       to: { path: `^src-main/(${HOSTS})/`, pathNot: '^src-main/$1/' },
     },
     {
-      name: 'base-is-the-floor',
+      name: 'base-knows-nothing-else',
       comment: 'Small things that everything may use, and that know nothing of it.',
       severity: 'error',
       from: { path: '^src-main/base/' },
@@ -97,7 +97,7 @@ module.exports = {
     },
     {
       name: 'etcd-knows-no-area',
-      comment: 'The gateway speaks to any etcd; it knows no cluster of ours.',
+      comment: 'The client speaks to any etcd; it knows no cluster of ours.',
       severity: 'error',
       from: { path: '^src-main/etcd/' },
       to: { path: '^src-main/', pathNot: '^src-main/(etcd|base)/' },
@@ -157,7 +157,7 @@ module.exports = {
     },
     {
       name: 'window-areas-apart',
-      comment: 'An area of the window knows no other: what several need is on the ground floor.',
+      comment: 'An area of the window knows no other: what several need is in the shared layer.',
       severity: 'error',
       from: { path: '^src-renderer/areas/([^/]+)/' },
       to: { path: '^src-renderer/areas/', pathNot: '^src-renderer/areas/$1/' },
@@ -170,14 +170,14 @@ module.exports = {
       to: { path: '^src-renderer/(shell/|[^/]+$)' },
     },
     {
-      name: 'ground-knows-no-area',
-      comment: 'What all areas stand on knows none of them, and nothing of the frame around them.',
+      name: 'shared-layer-knows-no-area',
+      comment: 'The shared layer knows neither the areas nor the frame around them.',
       severity: 'error',
-      from: { path: `^src-renderer/(${GROUND})/`, pathNot: '\\.test\\.ts$' },
+      from: { path: `^src-renderer/(${SHARED_LAYER})/`, pathNot: '\\.test\\.ts$' },
       to: { path: '^src-renderer/(areas/|shell/|[^/]+$)' },
     },
     {
-      name: 'ui-knows-no-room',
+      name: 'ui-knows-only-texts',
       comment: 'Components show what they are given: of the window they know the texts alone.',
       severity: 'error',
       from: { path: '^src-renderer/ui/' },

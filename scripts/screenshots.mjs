@@ -1,4 +1,4 @@
-// node scripts/screenshots.mjs: takes the README's pictures again, with the real app and a real cluster. node
+// node scripts/screenshots.mjs: takes the docs's pictures again, with the real app and a real cluster. node
 // scripts/screenshots.mjs FOLDER: takes every screen, in both themes and all sizes, into FOLDER, for review.
 import { resolve } from 'node:path';
 import { runnerImport } from 'vite';

@@ -30,10 +30,10 @@ import { vitest } from './vitest.mjs';
 export class CheckFailed extends Error {}
 
 /**
- * How many test files that mostly wait (for elections, leases and processes) run at a time. With four, two cores
- * were idle about half of the time once the checkers had ended.
+ * How many test files run at a time when they often wait, for elections, leases and processes. With seven on two
+ * slow cores, tests starved and missed their deadlines.
  */
-const WAITING = Math.min(8, 3 * availableParallelism());
+const WAITING = Math.min(8, 2 * availableParallelism());
 
 /** A window test keeps a browser, an engine and its nodes busy. */
 const WINDOWS = Math.min(8, availableParallelism() + 1);
@@ -50,7 +50,14 @@ export const steps = [
     ...['shared', 'main'].map((name) => ['@typescript/native/bin/tsc', '-p', `tsconfig.${name}.json`]),
     ['vue-tsc/bin/vue-tsc.js', '-p', 'tsconfig.renderer.json'],
   ),
-  check('format', ['prettier/bin/prettier.cjs', '--check', '--log-level', 'warn', ...cached('prettier'), '.']),
+  check('format', [
+    'prettier/bin/prettier.cjs',
+    '--check',
+    '--log-level',
+    'warn',
+    ...cached('prettier'),
+    '.',
+  ]),
   check('imports', [
     'dependency-cruiser/bin/dependency-cruise.mjs',
     ...['--config', '.dependency-cruiser.cjs'],
@@ -92,7 +99,13 @@ export const steps = [
       runs: ['long'],
     }),
   ),
-  tests('versions', { projects: ['versions'], needs: ['etcd'], workers: WAITING, runs: [], onEachEtcd: true }),
+  tests('versions', {
+    projects: ['versions'],
+    needs: ['etcd'],
+    workers: WAITING,
+    runs: [],
+    onEachEtcd: true,
+  }),
   tests('drills', { projects: ['drills'], needs: ['etcd'], runs: ['long'] }),
 ];
 

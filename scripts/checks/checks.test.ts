@@ -16,11 +16,20 @@ import { withCode } from './vitest.mjs';
 describe('the steps of npm test', () => {
   const namesOf = (args: string[]) => planOf(args).steps.map(({ name }) => name);
   it('are the checkers and the quick tests unless some are named', () => {
-    expect(namesOf([])).toEqual(expect.arrayContaining(['lint', 'types', 'unit', 'integration', 'e2e-serve']));
+    expect(namesOf([])).toEqual(
+      expect.arrayContaining(['lint', 'types', 'unit', 'integration', 'e2e-serve']),
+    );
     expect(namesOf([])).not.toContain('drills');
   });
   it('are the tests of both hosts and the drills in the long run', () => {
-    expect(namesOf(['--long'])).toEqual(['build', 'unit', 'integration', 'e2e-serve', 'e2e-desktop', 'drills']);
+    expect(namesOf(['--long'])).toEqual([
+      'build',
+      'unit',
+      'integration',
+      'e2e-serve',
+      'e2e-desktop',
+      'drills',
+    ]);
   });
   it('leave out the checkers when test files are named', () => {
     expect(planOf(['test/e2e/tree']).scope).toEqual({ isLong: false, files: ['test/e2e/tree'] });
@@ -80,7 +89,13 @@ describe('a run of steps', () => {
       ended = once(spawn('sleep', ['20'], { env }), 'exit');
       return Promise.resolve({ passed: 0, failures: [] });
     };
-    await outcomeOf({ name: 'interrupted', tests: true, runs: [], run }, '.', { isLong: false, files: [] }, false, () => true);
+    await outcomeOf(
+      { name: 'interrupted', tests: true, runs: [], run },
+      '.',
+      { isLong: false, files: [] },
+      false,
+      () => true,
+    );
     expect(await ended).toEqual([null, 'SIGTERM']);
   });
 

@@ -30,14 +30,14 @@ function colour(colours: Colours, name: string): readonly [number, number, numbe
 
 const linear = (part: number) => (part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4);
 
-/** A selected row, as `bg-accent/10` paints it on each ground that has lists. */
+/** A selected row, as `bg-accent/10` paints it on each background that has lists. */
 function withSelection(colours: Colours): Colours {
   const accent = colour(colours, 'accent');
-  const mixed = ['canvas', 'surface'].map((ground) => {
-    const [red, green, blue] = colour(colours, ground);
+  const mixed = ['canvas', 'surface'].map((background) => {
+    const [red, green, blue] = colour(colours, background);
     const over = (under: number, part: number) => 0.9 * under + 0.1 * part;
     return [
-      `selected-${ground}`,
+      `selected-${background}`,
       [over(red, accent[0]), over(green, accent[1]), over(blue, accent[2])],
     ] as const;
   });
@@ -71,7 +71,7 @@ function difference(colours: Colours, one: string, other: string): number {
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
-const grounds = ['canvas', 'surface', 'raised', 'sunken', 'hover'];
+const backgrounds = ['canvas', 'surface', 'raised', 'sunken', 'hover'];
 const roles = ['leader', 'follower', 'candidate', 'learner', 'paused', 'cutoff', 'down'];
 const states = ['ok', 'warn', 'danger', 'accent'];
 const inks = ['ink', 'ink-muted', 'ink-faint'];
@@ -89,12 +89,12 @@ const filled = [
 ] as const;
 
 describe.each(themes)('the colours of the %s theme', (theme) => {
-  it('keep 4.5:1 between every text and every ground', () => {
+  it('keep 4.5:1 between every text and every background', () => {
     const colours = coloursOf(theme);
     const low = [...inks, ...roles, ...states, ...syntax].flatMap((text) =>
-      grounds
-        .filter((ground) => contrast(colours, text, ground) < 4.5)
-        .map((ground) => `${text} on ${ground}`),
+      backgrounds
+        .filter((background) => contrast(colours, text, background) < 4.5)
+        .map((background) => `${text} on ${background}`),
     );
     expect(low).toEqual([]);
     expect(filled.filter(([fill, text]) => contrast(colours, fill, text) < 4.5)).toEqual([]);
@@ -110,12 +110,12 @@ describe.each(themes)('the colours of the %s theme', (theme) => {
     expect(low).toEqual([]);
   });
 
-  it('keep 3:1 between a stroke that says something and every ground', () => {
+  it('keep 3:1 between a stroke that says something and every background', () => {
     const colours = coloursOf(theme);
     const low = ['stroke', 'leader-line', ...roles, ...states, ...connections].flatMap((stroke) =>
-      grounds
-        .filter((ground) => contrast(colours, stroke, ground) < 3)
-        .map((ground) => `${stroke} on ${ground}`),
+      backgrounds
+        .filter((background) => contrast(colours, stroke, background) < 3)
+        .map((background) => `${stroke} on ${background}`),
     );
     expect(low).toEqual([]);
   });
@@ -123,8 +123,8 @@ describe.each(themes)('the colours of the %s theme', (theme) => {
   it('keep 3:1 between the icon of a role and its disc, which has a share of the same colour', () => {
     const colours = coloursOf(theme);
     const low = roles.flatMap((role) =>
-      ['canvas', 'surface'].filter((ground) => {
-        const [tint, under] = [colour(colours, role), colour(colours, ground)];
+      ['canvas', 'surface'].filter((background) => {
+        const [tint, under] = [colour(colours, role), colour(colours, background)];
         const part = (index: 0 | 1 | 2) => DISC * tint[index] + (1 - DISC) * under[index];
         return contrast(new Map([...colours, ['disc', [part(0), part(1), part(2)]]]), role, 'disc') < 3;
       }),

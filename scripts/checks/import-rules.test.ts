@@ -31,7 +31,7 @@ const refused: Record<string, readonly (readonly [from: string, to: string])[]> 
     ['src-main/base/host/capabilities.ts', 'src-main/desktop/main.ts'],
   ],
   'hosts-apart': [['src-main/serve/window.ts', 'src-main/desktop/main.ts']],
-  'base-is-the-floor': [['src-main/base/up.ts', 'src-main/local/plan.ts']],
+  'base-knows-nothing-else': [['src-main/base/up.ts', 'src-main/local/plan.ts']],
   'etcd-knows-no-area': [['src-main/etcd/up.ts', 'src-main/local/plan.ts']],
   'grpc-in-client-only': [
     ['src-main/members/dials.ts', '@grpc/grpc-js'],
@@ -54,11 +54,11 @@ const refused: Record<string, readonly (readonly [from: string, to: string])[]> 
     ['src-renderer/areas/keys/up.ts', 'src-renderer/shell/look/theme.ts'],
     ['src-renderer/areas/keys/top.ts', 'src-renderer/areas.ts'],
   ],
-  'ground-knows-no-area': [
+  'shared-layer-knows-no-area': [
     ['src-renderer/words/up.ts', 'src-renderer/areas/keys/a.ts'],
     ['src-renderer/connection/up.ts', 'src-renderer/shell/look/theme.ts'],
   ],
-  'ui-knows-no-room': [
+  'ui-knows-only-texts': [
     ['src-renderer/ui/up.ts', 'src-renderer/areas/keys/a.ts'],
     ['src-renderer/ui/side.ts', 'src-renderer/words/format.ts'],
   ],

@@ -24,7 +24,10 @@ export const COUNTS_FILE = 'QUORATE_TEST_COUNTS';
 /** Reports the outcome of a run to `npm test`: Vitest's own JSON omits the errors between tests. */
 export default class CountsReporter {
   onTestRunEnd(/** @type {readonly TestModule[]} */ modules, /** @type {readonly TestError[]} */ between) {
-    writeFileSync(process.env[COUNTS_FILE] ?? '', JSON.stringify({ ...countsOf(modules, between), times: modules.map(timeOf) }));
+    writeFileSync(
+      process.env[COUNTS_FILE] ?? '',
+      JSON.stringify({ ...countsOf(modules, between), times: modules.map(timeOf) }),
+    );
   }
 }
 

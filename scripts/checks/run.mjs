@@ -57,7 +57,9 @@ export function chosen(names) {
 export async function outcomeOf(step, root, scope, background, isInterrupted) {
   const start = performance.now();
   const leftovers = step.tests ? new Leftovers() : null;
-  const outcome = await attempt(() => step.run(root, { ...process.env, ...leftovers?.env }, scope, background));
+  const outcome = await attempt(() =>
+    step.run(root, { ...process.env, ...leftovers?.env }, scope, background),
+  );
   const left = isInterrupted() ? [] : ((await leftovers?.find()) ?? []);
   await leftovers?.clear();
   for (const line of left) say(step.name, `left behind: ${line}`);

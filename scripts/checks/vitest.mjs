@@ -46,7 +46,11 @@ export async function vitest(root, { projects, files, workers }, env) {
 export function withCode(counts, code) {
   const { passed, failures } = counts ?? { passed: 0, failures: [] };
   const ended = (code !== 0 || !counts) && failures.length === 0;
-  return { ...counts, passed, failures: ended ? [`the tests ended with ${code}, and say no more`] : failures };
+  return {
+    ...counts,
+    passed,
+    failures: ended ? [`the tests ended with ${code}, and say no more`] : failures,
+  };
 }
 
 /** @returns {Counts | null} */

@@ -84,19 +84,23 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(code).toBe(2);
   });
 
-  it('writes through no link, whether it is there at the start or appears later', async () => {
-    const [own, report] = [join(home.folder, 'own'), join(home.folder, 'a.html')];
-    writeFileSync(own, 'mine');
-    const running = drill('kill-leader', '--html', 'a.html');
-    await until('the drill runs', () => running.said.stderr.includes('1/'), { deadlineMs: 60_000 });
-    symlinkSync(own, report);
-    expect((await drill('kill-leader', '--record', 'a.html').ended).stderr).toContain(
-      'cannot write “a.html”',
-    );
-    await running.ended;
-    expect(readFileSync(own, 'utf8')).toBe('mine');
-    expect(readFileSync(report, 'utf8')).toContain('Killed');
-  });
+  it(
+    'writes through no link, whether it is there at the start or appears later',
+    { tags: ['long'] },
+    async () => {
+      const [own, report] = [join(home.folder, 'own'), join(home.folder, 'a.html')];
+      writeFileSync(own, 'mine');
+      const running = drill('kill-leader', '--html', 'a.html');
+      await until('the drill runs', () => running.said.stderr.includes('1/'), { deadlineMs: 60_000 });
+      symlinkSync(own, report);
+      expect((await drill('kill-leader', '--record', 'a.html').ended).stderr).toContain(
+        'cannot write “a.html”',
+      );
+      await running.ended;
+      expect(readFileSync(own, 'utf8')).toBe('mine');
+      expect(readFileSync(report, 'utf8')).toContain('Killed');
+    },
+  );
 
   it.runIf(process.getuid?.() === 0)(
     'writes into no folder behind a link that another user has planted',
@@ -130,7 +134,7 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(JSON.parse(stdout)).toMatchObject({ etcd: version });
   });
 
-  it('stops its nodes at Ctrl+C, also one that is paused', async () => {
+  it('stops its nodes at Ctrl+C, also one that is paused', { tags: ['long'] }, async () => {
     const { child, said, ended } = drill('hang-leader');
     await until('the leader is paused', () => said.stderr.includes('2/3'), { deadlineMs: 60_000 });
     child.kill('SIGINT');

@@ -217,6 +217,7 @@ it.each([
   ['a pattern that takes minutes to compile', { pattern: `[${'\\p{L}\\P{Lu}'.repeat(50_000)}]` }, {}],
 ])(
   'a schema with %s neither ends nor freezes the engine',
+  { tags: ['long'], timeout: 30_000 },
   async (_what, a, $defs) => {
     const cluster = await startCluster({ size: 1 });
     onTestFinished(() => cluster.dispose());
@@ -260,7 +261,6 @@ it.each([
     await expect(change('$schema', '{')).rejects.toMatchObject({ code: 'SCHEMA_UNUSABLE' });
     expect(await change('$schema', '{"required":["é"]}')).toMatchObject({ kind: 'invalid' });
   },
-  30_000,
 );
 
 it('the host deletes what a crash has left in its data folder, and none of the user’s files', async () => {

@@ -196,7 +196,7 @@ describe.each(transports)('over %s', (_name, serve) => {
     await until('nobody listens any more', () => engine.listeners() === 0);
   });
 
-  it('so many streams at once are refused, until some of them have ended', async () => {
+  it('so many streams at once are refused, until some of them have ended', { tags: ['long'] }, async () => {
     const abort = new AbortController();
     const open = async (signal = abort.signal) => {
       const stream = await link.client.settings.watch({}, { signal });

@@ -123,11 +123,14 @@ describe('a user of assistive technology', () => {
     await openArea(page, 'Keys');
     await page.emulateMedia({ forcedColors: 'active' });
     const areas = page.getByRole('navigation');
-    const ground = (name: string) =>
+    const background = (name: string) =>
       areas
         .getByRole('button', { name, exact: true })
         .evaluate((button) => getComputedStyle(button).backgroundColor);
-    await until('Keys looks unlike Watch', async () => (await ground('Keys')) !== (await ground('Watch')));
-    expect(await ground('Watch')).toBe(await ground('Leases'));
+    await until(
+      'Keys looks unlike Watch',
+      async () => (await background('Keys')) !== (await background('Watch')),
+    );
+    expect(await background('Watch')).toBe(await background('Leases'));
   });
 });

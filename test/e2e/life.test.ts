@@ -28,29 +28,37 @@ describe('the app', () => {
     return { app, view };
   }
 
-  it('shows the same in a second window, and there too what happens in the first', async () => {
-    const { app, view } = await openWithCluster();
-    const second = new ClusterView(await app.newWindow());
-    const before = await second.untilLed(3);
-    expect(await view.untilLed(3)).toEqual(before);
-    await app.page.getByRole('button', { name: 'Kill leader' }).click();
-    const after = await view.untilLedAfter(before);
-    expect(await second.untilLedAfter(before)).toEqual(after);
-  });
+  it(
+    'shows the same in a second window, and there too what happens in the first',
+    { tags: ['long'] },
+    async () => {
+      const { app, view } = await openWithCluster();
+      const second = new ClusterView(await app.newWindow());
+      const before = await second.untilLed(3);
+      expect(await view.untilLed(3)).toEqual(before);
+      await app.page.getByRole('button', { name: 'Kill leader' }).click();
+      const after = await view.untilLedAfter(before);
+      expect(await second.untilLedAfter(before)).toEqual(after);
+    },
+  );
 
-  it('says that it lost the engine, and is up to date again when it is back', async () => {
-    const { app, view } = await openWithCluster();
-    await app.interrupt(async () => {
-      await app.page.getByRole('alert').getByText('Lost the connection to Quorate.').waitFor();
-    });
-    await until(
-      'the warning is gone',
-      async () => (await app.page.getByRole('alert').allInnerTexts()).join('') === '',
-    );
-    const before = await view.untilLed(3);
-    await view.act('Kill', before.leader);
-    await view.untilLedAfter(before);
-  });
+  it(
+    'says that it lost the engine, and is up to date again when it is back',
+    { tags: ['long'] },
+    async () => {
+      const { app, view } = await openWithCluster();
+      await app.interrupt(async () => {
+        await app.page.getByRole('alert').getByText('Lost the connection to Quorate.').waitFor();
+      });
+      await until(
+        'the warning is gone',
+        async () => (await app.page.getByRole('alert').allInnerTexts()).join('') === '',
+      );
+      const before = await view.untilLed(3);
+      await view.act('Kill', before.leader);
+      await view.untilLedAfter(before);
+    },
+  );
 
   it('finds the same processes after it was killed, and stops them when it is closed', async () => {
     const { app: first } = await openWithCluster();
@@ -67,7 +75,7 @@ describe('the app', () => {
     await view.untilLedAfter(led);
   });
 
-  it('stops its nodes when it is closed, and keeps their data', async () => {
+  it('stops its nodes when it is closed, and keeps their data', { tags: ['long'] }, async () => {
     const { app: first } = await openWithCluster();
     expect(await first.close()).toBe(0);
     await expectNothingRuns(home.folder, 0);
@@ -106,29 +114,33 @@ describe('the app', () => {
     );
   });
 
-  it('names the nodes that still need it when a cluster with a dead node is to be kept, and restarts them', async () => {
-    const { app, view } = await openWithCluster();
-    await view.act('Kill', 'n2');
-    await view.untilRing(
-      'two nodes are up',
-      (ring) => ring.filter(({ state }) => state === 'up').length === 2,
-    );
-    await view.choose('Keep running when Quorate closes');
-    const notice = app.page.getByRole('alert').filter({ hasText: 'still go through Quorate' });
-    await notice.getByText('The links of n1, n3 still').waitFor();
-    await app.page.getByRole('button', { name: 'Start stopped nodes' }).click();
-    await view.untilLed(3);
-    await notice.getByRole('button', { name: 'Restart 2 nodes, one by one' }).click();
-    await notice.waitFor({ state: 'detached' });
-    await until('all nodes reach each other without the app', () =>
-      nodesIn(home).every(({ isLinked }) => !isLinked),
-    );
-    await view.untilLed(3);
-    await view.choose('Keep running when Quorate closes');
-    await app.page.getByText('Stays running').waitFor({ state: 'detached' });
-  });
+  it(
+    'names the nodes that still need it when a cluster with a dead node is to be kept, and restarts them',
+    { tags: ['long'] },
+    async () => {
+      const { app, view } = await openWithCluster();
+      await view.act('Kill', 'n2');
+      await view.untilRing(
+        'two nodes are up',
+        (ring) => ring.filter(({ state }) => state === 'up').length === 2,
+      );
+      await view.choose('Keep running when Quorate closes');
+      const notice = app.page.getByRole('alert').filter({ hasText: 'still go through Quorate' });
+      await notice.getByText('The links of n1, n3 still').waitFor();
+      await app.page.getByRole('button', { name: 'Start stopped nodes' }).click();
+      await view.untilLed(3);
+      await notice.getByRole('button', { name: 'Restart 2 nodes, one by one' }).click();
+      await notice.waitFor({ state: 'detached' });
+      await until('all nodes reach each other without the app', () =>
+        nodesIn(home).every(({ isLinked }) => !isLinked),
+      );
+      await view.untilLed(3);
+      await view.choose('Keep running when Quorate closes');
+      await app.page.getByText('Stays running').waitFor({ state: 'detached' });
+    },
+  );
 
-  it('deletes a cluster and its data after its name was typed', async () => {
+  it('deletes a cluster and its data after its name was typed', { tags: ['long'] }, async () => {
     const { app, view } = await openWithCluster();
     const name = (await app.page.getByRole('main').getByRole('heading', { level: 2 }).innerText()).trim();
     await view.choose('Delete…');

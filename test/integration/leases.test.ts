@@ -142,7 +142,7 @@ describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
 
   // How leases are polled is up to us, whatever the version.
   if (isLast(etcd))
-    it('2,000 of them are listed with few calls, each asked for once', async () => {
+    it('2,000 of them are listed with few calls, each asked for once', { tags: ['long'] }, async () => {
       const ids: string[] = [];
       const calls = { underWay: 0, max: 0, asked: 0, listed: 0 };
       const counting = (source: LeaseSource): LeaseSource => ({
@@ -397,21 +397,25 @@ describe.each(scenarioEtcds())('a lease that is kept alive on etcd $version', ({
     expect(status.value.keepAlives).toEqual([]);
   });
 
-  it('a hung member costs nothing: the rest renews it and says how long it lives', async () => {
-    const cluster = await startCluster({ folder, size: 3 });
-    open.push(cluster);
-    const { leases } = leasesOf(cluster);
-    const { id } = await leases.grant(connection, { ttl: 300, id: null });
-    const view = viewOf(leases);
-    for (const node of cluster.nodes) {
-      await until('it counts down', () => (rowOf(view, id)?.life?.remainingMs ?? Infinity) < 298_500);
-      const before = endOf(view, id);
-      node.pause();
-      const renewed = until('it is renewed', () => leases.keepAliveOnce(connection, id));
-      await renewed.finally(() => node.resume());
-      expect(endOf(view, id) - before).toBeGreaterThan(500);
-    }
-  });
+  it(
+    'a hung member costs nothing: the rest renews it and says how long it lives',
+    { tags: ['long'] },
+    async () => {
+      const cluster = await startCluster({ folder, size: 3 });
+      open.push(cluster);
+      const { leases } = leasesOf(cluster);
+      const { id } = await leases.grant(connection, { ttl: 300, id: null });
+      const view = viewOf(leases);
+      for (const node of cluster.nodes) {
+        await until('it counts down', () => (rowOf(view, id)?.life?.remainingMs ?? Infinity) < 298_500);
+        const before = endOf(view, id);
+        node.pause();
+        const renewed = until('it is renewed', () => leases.keepAliveOnce(connection, id));
+        await renewed.finally(() => node.resume());
+        expect(endOf(view, id) - before).toBeGreaterThan(500);
+      }
+    },
+  );
 });
 
 it('a lease is not kept alive in another cluster that has a lease of the same ID', async () => {

@@ -82,16 +82,20 @@ describe.each(scenarioEtcds())('the links between nodes of etcd $version', ({ fo
     await put(cluster, other);
   });
 
-  it('a node whose links flap loses the leader and finds it again, time after time', async () => {
-    const { cluster, disturb } = await linked(3);
-    const leader = (await leaders(cluster))['n1'] ?? '';
-    const [node = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== leader);
-    await disturb({ kind: 'cut-off', node, flap: { upMs: 2000, downMs: 2500 } });
-    for (let time = 0; time < 2; time++) {
-      await until('it has no leader', async () => (await leaders(cluster))[node] === null);
-      await until('it has one', async () => (await leaders(cluster))[node] !== null);
-    }
-  });
+  it(
+    'a node whose links flap loses the leader and finds it again, time after time',
+    { tags: ['long'] },
+    async () => {
+      const { cluster, disturb } = await linked(3);
+      const leader = (await leaders(cluster))['n1'] ?? '';
+      const [node = ''] = ['n1', 'n2', 'n3'].filter((name) => name !== leader);
+      await disturb({ kind: 'cut-off', node, flap: { upMs: 2000, downMs: 2500 } });
+      for (let time = 0; time < 2; time++) {
+        await until('it has no leader', async () => (await leaders(cluster))[node] === null);
+        await until('it has one', async () => (await leaders(cluster))[node] !== null);
+      }
+    },
+  );
 
   it('connections that are dropped come back by themselves', async () => {
     const { cluster, drop } = await linked(2);

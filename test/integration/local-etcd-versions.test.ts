@@ -119,6 +119,7 @@ describe('a change of etcd', () => {
 
   it.for(of('free', 'advised').slice(-1))(
     'from %s to %s is undone by a backup of the data from before',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await made(from, 1);
       await clusters.stop(id);
@@ -139,6 +140,7 @@ describe('a change of etcd', () => {
 
   it.for(of('free', 'advised').slice(-1))(
     'from %s to %s offers no way back when it took place while the app was closed',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await made(from, 1);
       await clusters.stop(id);
@@ -162,6 +164,7 @@ describe('a change of etcd', () => {
   );
   it.for(detours)(
     'from %s to %s is refused while a node has missed the step between',
+    { tags: ['long'] },
     async ([, , from, over, to]) => {
       const id = await made(from, 3);
       await updatedTo(id, from.version);
@@ -194,6 +197,7 @@ describe('a change of etcd', () => {
   const from34To36 = of('stepwise').filter(([from, to]) => from.startsWith('3.4.') && to.startsWith('3.6.'));
   it.for(from34To36)(
     'from %s to %s keeps a member that joined after the last write',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await made(from, 3);
       await clusters.replaceNode(id, 'n2');
@@ -205,15 +209,20 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(from34To36)('from %s to %s keeps a member that was still joining', async ([, , from, to]) => {
-    const id = await made(from, 3);
-    await clusters.replaceNode(id, 'n2');
-    await clusters.killNode(id, 'n2');
-    await updateInSteps(id, from, to);
-  });
+  it.for(from34To36)(
+    'from %s to %s keeps a member that was still joining',
+    { tags: ['long'] },
+    async ([, , from, to]) => {
+      const id = await made(from, 3);
+      await clusters.replaceNode(id, 'n2');
+      await clusters.killNode(id, 'n2');
+      await updateInSteps(id, from, to);
+    },
+  );
 
   it.for(from34To36)(
     'from %s to %s keeps the members of a cluster that never had a key',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await madeEmpty(from, 3);
       const over = folders.find(({ version }) => version.startsWith('3.5.')) ?? to;
@@ -233,6 +242,7 @@ describe('a change of etcd', () => {
 
   it.for(from34To36)(
     'from %s to %s works for a single node with the restored data of three',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const three = await made(from, 3);
       await clusters.stop(three);
@@ -242,9 +252,13 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('stepwise'))('from %s to %s works by way of the versions between', async ([, , from, to]) => {
-    await updateInSteps(await made(from, 3), from, to);
-  });
+  it.for(of('stepwise'))(
+    'from %s to %s works by way of the versions between',
+    { tags: ['long'] },
+    async ([, , from, to]) => {
+      await updateInSteps(await made(from, 3), from, to);
+    },
+  );
 
   it.for(of('stepwise').slice(-1))(
     'from %s to %s is named as the reason why a node with an old backup cannot recover the cluster',
@@ -266,6 +280,7 @@ describe('a change of etcd', () => {
 
   it.for(of('stepwise').slice(-1))(
     'from %s to %s leaves a node as it is when it is to go back to a copy from before',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await made(from, 1);
       await clusters.stop(id);
@@ -282,6 +297,7 @@ describe('a change of etcd', () => {
 
   it.for(of('free', 'advised').slice(-1))(
     'from %s to %s lets a node go back to a copy from before',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await made(from, 1);
       await clusters.stop(id);
@@ -360,6 +376,7 @@ describe('a change of etcd', () => {
   );
   it.for(downgrades.slice(-1))(
     'from %s down to %s lets no node join until the downgrade is cancelled',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await made(from, 3);
       const downgrade = async (isEnabled: boolean, ...words: string[]) => {
@@ -385,6 +402,7 @@ describe('a change of etcd', () => {
 
   it.for(downgrades)(
     'from %s down to %s lets nodes join once the members run the older one',
+    { tags: ['long'] },
     async ([, , from, to]) => {
       const id = await made(from, 2);
       await fixture.etcdctl(clusterOf(clusters, id), 'downgrade', 'enable', to.version);

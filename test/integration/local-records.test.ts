@@ -113,13 +113,17 @@ describe('the record of a cluster', () => {
     await expect(clusters.stopUnreadable('elsewhere')).rejects.toMatchObject({ code: 'NOT_FOUND' });
   });
 
-  it('that is damaged still ends its nodes at the close after its folder was taken away', async () => {
-    const { clusters, folder } = await damagedAndRunning(true);
-    await rename(folder, join(fixture.folder, '.away'));
-    await clusters.reload();
-    await fixture.close();
-    expect(await fixture.processes()).toEqual([]);
-  });
+  it(
+    'that is damaged still ends its nodes at the close after its folder was taken away',
+    { tags: ['long'] },
+    async () => {
+      const { clusters, folder } = await damagedAndRunning(true);
+      await rename(folder, join(fixture.folder, '.away'));
+      await clusters.reload();
+      await fixture.close();
+      expect(await fixture.processes()).toEqual([]);
+    },
+  );
 
   it('that was damaged brings its cluster back once it is repaired, with the nodes that still run', async () => {
     const { clusters, folder } = await damagedAndRunning(false);
@@ -194,33 +198,45 @@ describe('the record of a cluster', () => {
     return { clusters, id, other };
   }
 
-  it('that is repaired after a new cluster got its ports takes turns with that one', async () => {
-    const { clusters, id, other } = await withSamePorts();
-    await clusters.stop(other);
-    await clusters.start(id);
-    await allNodes(clusters, id, 'up');
-  });
+  it(
+    'that is repaired after a new cluster got its ports takes turns with that one',
+    { tags: ['long'] },
+    async () => {
+      const { clusters, id, other } = await withSamePorts();
+      await clusters.stop(other);
+      await clusters.start(id);
+      await allNodes(clusters, id, 'up');
+    },
+  );
 
-  it('that is repaired leaves the links of the cluster with its ports open, when it is started or deleted', async () => {
-    const { clusters, id, other } = await withSamePorts();
-    const peerPorts = clusterOf(clusters, other).nodes.map(({ peerPort }) => peerPort);
-    const areFree = () => Promise.all(peerPorts.map((port) => portIsFree(port)));
-    expect(await areFree()).toEqual([false, false, false]);
-    await clusters.remove(id, 'local');
-    expect(await areFree()).toEqual([false, false, false]);
-  });
+  it(
+    'that is repaired leaves the links of the cluster with its ports open, when it is started or deleted',
+    { tags: ['long'] },
+    async () => {
+      const { clusters, id, other } = await withSamePorts();
+      const peerPorts = clusterOf(clusters, other).nodes.map(({ peerPort }) => peerPort);
+      const areFree = () => Promise.all(peerPorts.map((port) => portIsFree(port)));
+      expect(await areFree()).toEqual([false, false, false]);
+      await clusters.remove(id, 'local');
+      expect(await areFree()).toEqual([false, false, false]);
+    },
+  );
 
-  it('that is damaged while its nodes run ends them when the app closes, unless they are to be kept', async () => {
-    await damagedAndRunning(false);
-    await fixture.close();
-    expect(await fixture.processes()).toEqual([]);
-    const { clusters, folder } = await damagedAndRunning(true);
-    await fixture.close();
-    expect(await fixture.processes()).toHaveLength(3);
-    expect(clusters.state.value.unreadable.find((each) => each.folder === folder)?.keepRunning).toBe(true);
-    const again = await fixture.open();
-    await again.stopUnreadable(folder);
-  });
+  it(
+    'that is damaged while its nodes run ends them when the app closes, unless they are to be kept',
+    { tags: ['long'] },
+    async () => {
+      await damagedAndRunning(false);
+      await fixture.close();
+      expect(await fixture.processes()).toEqual([]);
+      const { clusters, folder } = await damagedAndRunning(true);
+      await fixture.close();
+      expect(await fixture.processes()).toHaveLength(3);
+      expect(clusters.state.value.unreadable.find((each) => each.folder === folder)?.keepRunning).toBe(true);
+      const again = await fixture.open();
+      await again.stopUnreadable(folder);
+    },
+  );
 
   it('that cannot be written says so, not that it cannot be deleted', async () => {
     const clusters = await fixture.open();

@@ -217,22 +217,26 @@ describe.each(etcdFolders())('a shell for a cluster of etcd $version', ({ folder
 });
 
 describe('what a terminal wrote', () => {
-  it('is held up while it is not read, passes in bounded memory, and can be interrupted', async () => {
-    const screen = await open();
-    await pidOf(screen);
-    screen.stop();
-    void terminals.write(screen.id, Buffer.from('yes 0123456789 | head -c 50000000; echo al""l\r'));
-    screen.start();
-    await screen.shows(/all/, { deadlineMs: 50_000 });
-    expect(screen.received).toBeGreaterThan(50_000_000);
-    expect(screen.lost).toBe(0);
-    expect(screen.behind).toBeLessThan(1024 * 1024);
-    screen.type('yes\r');
-    await screen.shows(/y\r\ny\r\n/);
-    screen.type('\u0003');
-    screen.type('echo st""ill here\r');
-    await screen.shows(/still here/);
-  });
+  it(
+    'is held up while it is not read, passes in bounded memory, and can be interrupted',
+    { tags: ['long'] },
+    async () => {
+      const screen = await open();
+      await pidOf(screen);
+      screen.stop();
+      void terminals.write(screen.id, Buffer.from('yes 0123456789 | head -c 50000000; echo al""l\r'));
+      screen.start();
+      await screen.shows(/all/, { deadlineMs: 50_000 });
+      expect(screen.received).toBeGreaterThan(50_000_000);
+      expect(screen.lost).toBe(0);
+      expect(screen.behind).toBeLessThan(1024 * 1024);
+      screen.type('yes\r');
+      await screen.shows(/y\r\ny\r\n/);
+      screen.type('\u0003');
+      screen.type('echo st""ill here\r');
+      await screen.shows(/still here/);
+    },
+  );
 
   it('comes to a window that opens later, as much as is kept, and how much is missing', async () => {
     const first = await open();

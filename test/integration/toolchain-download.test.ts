@@ -94,7 +94,7 @@ describe('downloading a release', () => {
     expect(told).not.toContain('hunter2');
   });
 
-  it('follows redirects, and takes its base from the environment', async () => {
+  it('follows redirects, and takes its base from the environment', { tags: ['long'] }, async () => {
     server.fault = 'redirect';
     const toolchain = await machine.open({ environment: { QUORATE_RELEASE_BASE: `${server.base}/` } });
     toolchain.download(server.version);
@@ -102,7 +102,7 @@ describe('downloading a release', () => {
     expect(server.requests.some((url) => url.startsWith('/moved/'))).toBe(true);
   });
 
-  it('keeps versions side by side, and does not fetch again what is there', async () => {
+  it('keeps versions side by side, and does not fetch again what is there', { tags: ['long'] }, async () => {
     await machine.fakeEtcd('etcd/3.5.2/etcd', '3.5.2');
     const toolchain = await machine.open({ releaseBase: server.base });
     toolchain.download(server.version);
@@ -116,7 +116,7 @@ describe('downloading a release', () => {
     expect(server.requests).toHaveLength(asked);
   });
 
-  it('replaces a version that does not work', async () => {
+  it('replaces a version that does not work', { tags: ['long'] }, async () => {
     const path = await machine.script(`etcd/${server.version}/etcd`, 'exit 1');
     const toolchain = await machine.open({ releaseBase: server.base });
     toolchain.download(server.version);
@@ -200,7 +200,7 @@ describe('downloading a release', () => {
     expect(machine.ran).toEqual([]);
   });
 
-  it('refuses an etcd that prints another version than was asked for', async () => {
+  it('refuses an etcd that prints another version than was asked for', { tags: ['long'] }, async () => {
     const toolchain = await machine.open({ releaseBase: server.base });
     toolchain.download('3.99.0');
     expect(failureOf(await machine.endOf(toolchain))).toEqual({
@@ -245,7 +245,7 @@ describe('downloading a release', () => {
     expect(await machine.installed()).toEqual([]);
   });
 
-  it('refuses a second job while one is under way', async () => {
+  it('refuses a second job while one is under way', { tags: ['long'] }, async () => {
     server.fault = 'silent';
     const toolchain = await machine.open({ releaseBase: server.base });
     const id = toolchain.download(server.version);

@@ -83,4 +83,3 @@ function asked(command: string, title: RegExp): Screen {
     },
   };
 }
-

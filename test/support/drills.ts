@@ -16,7 +16,7 @@ import type { EtcdFolder } from './etcd/etcd';
 import { clusterOf, LocalFixture } from './local-clusters';
 
 /**
- * Runs `use` with the engine's ground in a folder of its own, and proves afterwards that no process is left. `isBuilt` takes threads
+ * Runs `use` with the engine's services in a folder of its own, and proves afterwards that no process is left. `isBuilt` takes threads
  * from the last build, and so do the clients of playgrounds.
  */
 export async function withServices(

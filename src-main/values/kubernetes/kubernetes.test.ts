@@ -54,7 +54,7 @@ describe('the samples of k8s.io/api', () => {
     }
   });
 
-  it('take an edit of any string, and have their old bytes when it is undone', () => {
+  it('take an edit of any string, and have their old bytes when it is undone', { tags: ['long'] }, () => {
     const small = newest.filter(({ yaml }) => yaml.length < 6000 && /: \w+Value$/m.test(yaml));
     fc.assert(
       fc.property(

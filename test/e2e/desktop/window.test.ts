@@ -59,24 +59,28 @@ describe('the desktop window', () => {
     return { app, answers: () => answers.jsonValue() };
   }
 
-  it('asks about a hang only when its page hangs, and then waits by default', async () => {
-    const { app, answers } = await openUnsaved();
-    await app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
-    // Electron reports a hang 5 s after a cancelled close.
-    await pause(8000);
-    expect(await answers()).toEqual(['Stay']);
-    await app.electron.evaluate(async ({ BrowserWindow }) => {
-      const [window] = BrowserWindow.getAllWindows();
-      const hang = window?.webContents.executeJavaScript(
-        'for (const end = Date.now() + 5000; Date.now() < end; );',
-      );
-      window?.emit('unresponsive');
-      await hang;
-    });
-    expect(await answers()).toEqual(['Stay', 'Wait']);
-  });
+  it(
+    'asks about a hang only when its page hangs, and then waits by default',
+    { tags: ['long'] },
+    async () => {
+      const { app, answers } = await openUnsaved();
+      await app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close());
+      // Electron reports a hang 5 s after a cancelled close.
+      await pause(8000);
+      expect(await answers()).toEqual(['Stay']);
+      await app.electron.evaluate(async ({ BrowserWindow }) => {
+        const [window] = BrowserWindow.getAllWindows();
+        const hang = window?.webContents.executeJavaScript(
+          'for (const end = Date.now() + 5000; Date.now() < end; );',
+        );
+        window?.emit('unresponsive');
+        await hang;
+      });
+      expect(await answers()).toEqual(['Stay', 'Wait']);
+    },
+  );
 
-  it('reloads a page whose process is frozen', async () => {
+  it('reloads a page whose process is frozen', { tags: ['long'] }, async () => {
     const { electron } = await open();
     const isNew = await electron.evaluate(async ({ BrowserWindow, dialog }) => {
       const [window] = BrowserWindow.getAllWindows();
@@ -92,7 +96,7 @@ describe('the desktop window', () => {
     expect(isNew).toBe(true);
   });
 
-  it('asks before it closes while its page is too busy to object', async () => {
+  it('asks before it closes while its page is too busy to object', { tags: ['long'] }, async () => {
     const { app, answers } = await openUnsaved();
     await app.electron.evaluate(async ({ BrowserWindow }) => {
       const [window] = BrowserWindow.getAllWindows();
@@ -105,19 +109,25 @@ describe('the desktop window', () => {
     expect((await answers())[0]).toBe('Wait');
   });
 
-  it.each(['hangs', 'has crashed'])('can be closed while its page %s', async (trouble) => {
-    const { app } = await openUnsaved();
-    await app.electron.evaluate(async ({ BrowserWindow, dialog }, hangs) => {
-      const page = BrowserWindow.getAllWindows()[0]?.webContents;
-      dialog.showMessageBox = () => new Promise(() => undefined);
-      if (hangs) void page?.executeJavaScript('for (;;);');
-      else
-        await new Promise((resolve) => page?.once('render-process-gone', resolve).forcefullyCrashRenderer());
-    }, trouble === 'hangs');
-    expect(await app.close()).toBe(0);
-  });
+  it.each(['hangs', 'has crashed'])(
+    'can be closed while its page %s',
+    { tags: ['long'] },
+    async (trouble) => {
+      const { app } = await openUnsaved();
+      await app.electron.evaluate(async ({ BrowserWindow, dialog }, hangs) => {
+        const page = BrowserWindow.getAllWindows()[0]?.webContents;
+        dialog.showMessageBox = () => new Promise(() => undefined);
+        if (hangs) void page?.executeJavaScript('for (;;);');
+        else
+          await new Promise((resolve) =>
+            page?.once('render-process-gone', resolve).forcefullyCrashRenderer(),
+          );
+      }, trouble === 'hangs');
+      expect(await app.close()).toBe(0);
+    },
+  );
 
-  it('asks again after an edit was saved during the last question', async () => {
+  it('asks again after an edit was saved during the last question', { tags: ['long'] }, async () => {
     const { app, answers } = await openUnsaved();
     const loaded = app.page.waitForEvent('load');
     await app.electron.evaluate(({ BrowserWindow, dialog }) => {
@@ -170,7 +180,7 @@ describe('the desktop window', () => {
     expect(crashed).toEqual([false]);
   });
 
-  it('stays, to be reloaded, when the question after a crash was withdrawn', async () => {
+  it('stays, to be reloaded, when the question after a crash was withdrawn', { tags: ['long'] }, async () => {
     const { electron } = await open();
     await electron.evaluate(({ BrowserWindow, dialog }) => {
       const seen = { asked: 0, withdrawn: 0 };
@@ -243,7 +253,7 @@ describe('the desktop window', () => {
     expect(electron.windows()).toHaveLength(1);
   });
 
-  it('says so when its data folder cannot be made, and what to do', async () => {
+  it('says so when its data folder cannot be made, and what to do', { tags: ['long'] }, async () => {
     const file = join(home.folder, 'file');
     writeFileSync(file, '');
     const { executable, args } = command();
@@ -262,23 +272,27 @@ describe('the desktop window', () => {
     );
   });
 
-  it('is full screen again, and has the colour of its theme before its page is there', async () => {
-    mkdirSync(join(home.data, 'window'), { recursive: true });
-    const state = { bounds: { x: 0, y: 0, width: 900, height: 600 }, maximized: false, fullScreen: true };
-    writeFileSync(join(home.data, 'window', 'window.json'), JSON.stringify(state));
-    writeFileSync(join(home.data, 'settings.json'), JSON.stringify({ version: 1, theme: 'dark' }));
-    const { electron, page } = await open();
-    await until('it is full screen', () =>
-      electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isFullScreen() === true),
-    );
-    const colour = () =>
-      electron.evaluate(({ BrowserWindow }) =>
-        BrowserWindow.getAllWindows()[0]?.getBackgroundColor().toLowerCase(),
+  it(
+    'is full screen again, and has the colour of its theme before its page is there',
+    { tags: ['long'] },
+    async () => {
+      mkdirSync(join(home.data, 'window'), { recursive: true });
+      const state = { bounds: { x: 0, y: 0, width: 900, height: 600 }, maximized: false, fullScreen: true };
+      writeFileSync(join(home.data, 'window', 'window.json'), JSON.stringify(state));
+      writeFileSync(join(home.data, 'settings.json'), JSON.stringify({ version: 1, theme: 'dark' }));
+      const { electron, page } = await open();
+      await until('it is full screen', () =>
+        electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isFullScreen() === true),
       );
-    expect(await colour()).toBe('#121319');
-    await page.getByRole('button', { name: 'Switch to the light theme' }).click();
-    await until('it has the colour of the light theme', async () => (await colour()) === '#f6f6f8');
-  });
+      const colour = () =>
+        electron.evaluate(({ BrowserWindow }) =>
+          BrowserWindow.getAllWindows()[0]?.getBackgroundColor().toLowerCase(),
+        );
+      expect(await colour()).toBe('#121319');
+      await page.getByRole('button', { name: 'Switch to the light theme' }).click();
+      await until('it has the colour of the light theme', async () => (await colour()) === '#f6f6f8');
+    },
+  );
 
   it('has the size again that it was left with', async () => {
     const first = await open();

@@ -97,48 +97,52 @@ async function historyOf(run: WorkloadRun | null) {
 describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
   const { folder } = etcd;
 
-  it('counts what fails when the leader is killed, and the cluster has all that was acknowledged', async () => {
-    const cluster = store.add(await startCluster({ folder, size: 3 }));
-    const { client, workload, figures, acknowledged, keysLeft } = await workloadOn(cluster);
-    await workload.start(plan);
-    await expect(workload.start(plan)).rejects.toMatchObject({ code: 'WORKLOAD_RUNNING' });
-    await acknowledged(100);
-    expect(await keysLeft()).toBeGreaterThan(0);
+  it(
+    'counts what fails when the leader is killed, and the cluster has all that was acknowledged',
+    { tags: ['long'] },
+    async () => {
+      const cluster = store.add(await startCluster({ folder, size: 3 }));
+      const { client, workload, figures, acknowledged, keysLeft } = await workloadOn(cluster);
+      await workload.start(plan);
+      await expect(workload.start(plan)).rejects.toMatchObject({ code: 'WORKLOAD_RUNNING' });
+      await acknowledged(100);
+      expect(await keysLeft()).toBeGreaterThan(0);
 
-    const statuses = await endpointStatus(folder, cluster.endpoints);
-    const leader = statuses.findIndex(({ Status: { header, leader } }) => header.member_id === leader);
-    await cluster.nodes[leader]?.kill();
-    await until('nothing is acknowledged', () => (figures()?.silentMs ?? 0) > 300);
-    await until('the cluster has another leader', () => (figures()?.silentMs ?? 0) < 300);
-    await acknowledged((figures()?.acknowledged ?? 0) + 100);
-    await workload.stop();
+      const statuses = await endpointStatus(folder, cluster.endpoints);
+      const leader = statuses.findIndex(({ Status: { header, leader } }) => header.member_id === leader);
+      await cluster.nodes[leader]?.kill();
+      await until('nothing is acknowledged', () => (figures()?.silentMs ?? 0) > 300);
+      await until('the cluster has another leader', () => (figures()?.silentMs ?? 0) < 300);
+      await acknowledged((figures()?.acknowledged ?? 0) + 100);
+      await workload.stop();
 
-    const { run } = workload.state.value;
-    expect(run?.phase).toEqual({
-      kind: 'ended',
-      why: { kind: 'stopped' },
-      check: { missing: 0, wrong: 0 },
-      removed: true,
-    });
-    expect(await keysLeft()).toBe(0);
-    const { head, lines, end } = await historyOf(run);
-    expect(head).toMatchObject({ format: 1, id: run?.id, plan });
-    expect(end).toEqual({ complete: true });
-    const ok = lines.filter(({ outcome }) => outcome === 'ok');
-    expect(ok).toHaveLength(run?.figures?.acknowledged ?? 0);
-    expect(run?.figures?.failed).toBeGreaterThan(0);
-    expect(run?.figures?.longestSilenceMs).toBeGreaterThan(300);
-    // etcd still has each revision, although the keys are gone.
-    for (const { key, value, revision } of ok.filter(({ operation }) => operation === 'put')) {
-      const bytes = Buffer.from(head.prefix + key);
-      const { kvs } = await range(client, { key: bytes, revision: BigInt(revision ?? 0) });
-      expect(Buffer.from(kvs[0]?.value ?? []).toString()).toMatch(new RegExp(`^${value ?? ''} `));
-    }
-  });
+      const { run } = workload.state.value;
+      expect(run?.phase).toEqual({
+        kind: 'ended',
+        why: { kind: 'stopped' },
+        check: { missing: 0, wrong: 0 },
+        removed: true,
+      });
+      expect(await keysLeft()).toBe(0);
+      const { head, lines, end } = await historyOf(run);
+      expect(head).toMatchObject({ format: 1, id: run?.id, plan });
+      expect(end).toEqual({ complete: true });
+      const ok = lines.filter(({ outcome }) => outcome === 'ok');
+      expect(ok).toHaveLength(run?.figures?.acknowledged ?? 0);
+      expect(run?.figures?.failed).toBeGreaterThan(0);
+      expect(run?.figures?.longestSilenceMs).toBeGreaterThan(300);
+      // etcd still has each revision, although the keys are gone.
+      for (const { key, value, revision } of ok.filter(({ operation }) => operation === 'put')) {
+        const bytes = Buffer.from(head.prefix + key);
+        const { kvs } = await range(client, { key: bytes, revision: BigInt(revision ?? 0) });
+        expect(Buffer.from(kvs[0]?.value ?? []).toString()).toMatch(new RegExp(`^${value ?? ''} `));
+      }
+    },
+  );
 
   if (!isLast(etcd)) return;
 
-  it('goes as fast as each client can, until it is stopped', async () => {
+  it('goes as fast as each client can, until it is stopped', { tags: ['long'] }, async () => {
     const cluster = store.add(await startCluster({ folder, size: 1 }));
     const { workload, acknowledged, keysLeft } = await workloadOn(cluster);
     await workload.start({ ...plan, perSecond: null, clients: 4 });
@@ -152,32 +156,40 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     expect(await keysLeft()).toBe(0);
   });
 
-  it('ends by itself when its lease is revoked, because nothing could be written', async () => {
-    const cluster = store.add(await startCluster({ folder, size: 1 }));
-    const { client, workload, acknowledged, ended } = await workloadOn(cluster);
-    await workload.start({ ...plan, readPercent: 0, keys: 1 });
-    await acknowledged(1);
-    const key = Buffer.from(`${WORKLOAD_PREFIX}${workload.state.value.run?.id ?? ''}/k0`);
-    const lease = (await getKey(client, key))?.lease;
-    // Without the app, the keys would be gone after a minute.
-    expect(await leaseTimeToLive(client, lease ?? 0n)).toMatchObject({ grantedTtl: 60 });
-    await cluster.etcdctl(['lease', 'revoke', (lease ?? 0n).toString(16)]);
-    expect(await ended()).toMatchObject({
-      why: { kind: 'failed', failure: { code: 'LEASE_NOT_FOUND' } },
-      removed: true,
-    });
-  });
+  it(
+    'ends by itself when its lease is revoked, because nothing could be written',
+    { tags: ['long'] },
+    async () => {
+      const cluster = store.add(await startCluster({ folder, size: 1 }));
+      const { client, workload, acknowledged, ended } = await workloadOn(cluster);
+      await workload.start({ ...plan, readPercent: 0, keys: 1 });
+      await acknowledged(1);
+      const key = Buffer.from(`${WORKLOAD_PREFIX}${workload.state.value.run?.id ?? ''}/k0`);
+      const lease = (await getKey(client, key))?.lease;
+      // Without the app, the keys would be gone after a minute.
+      expect(await leaseTimeToLive(client, lease ?? 0n)).toMatchObject({ grantedTtl: 60 });
+      await cluster.etcdctl(['lease', 'revoke', (lease ?? 0n).toString(16)]);
+      expect(await ended()).toMatchObject({
+        why: { kind: 'failed', failure: { code: 'LEASE_NOT_FOUND' } },
+        removed: true,
+      });
+    },
+  );
 
-  it('takes no read for a contradiction that found nothing because the lease was over', async () => {
-    const cluster = store.add(await startCluster({ folder, size: 1 }));
-    const { client, workload, acknowledged, ended } = await workloadOn(cluster);
-    await workload.start({ ...plan, readPercent: 90, keys: 1, perSecond: 200 });
-    await acknowledged(100);
-    const key = Buffer.from(`${WORKLOAD_PREFIX}${workload.state.value.run?.id ?? ''}/k0`);
-    const lease = (await getKey(client, key))?.lease ?? 0n;
-    await cluster.etcdctl(['lease', 'revoke', lease.toString(16)]);
-    expect(await ended()).toMatchObject({ check: { missing: null, wrong: 0 } });
-  });
+  it(
+    'takes no read for a contradiction that found nothing because the lease was over',
+    { tags: ['long'] },
+    async () => {
+      const cluster = store.add(await startCluster({ folder, size: 1 }));
+      const { client, workload, acknowledged, ended } = await workloadOn(cluster);
+      await workload.start({ ...plan, readPercent: 90, keys: 1, perSecond: 200 });
+      await acknowledged(100);
+      const key = Buffer.from(`${WORKLOAD_PREFIX}${workload.state.value.run?.id ?? ''}/k0`);
+      const lease = (await getKey(client, key))?.lease ?? 0n;
+      await cluster.etcdctl(['lease', 'revoke', lease.toString(16)]);
+      expect(await ended()).toMatchObject({ check: { missing: null, wrong: 0 } });
+    },
+  );
 
   it('tells when acknowledged writes are gone, and blames nobody when the history is gone too', async () => {
     const cluster = store.add(await startCluster({ folder, size: 1 }));
@@ -291,16 +303,20 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
   });
 });
 
-it('a workload does not say that its keys are removed when the connection leads to another cluster by then', async () => {
-  const [first, second] = await Promise.all([startCluster({ size: 1 }), startCluster({ size: 1 })]);
-  for (const cluster of [first, second]) store.add(cluster);
-  const { client, workload, acknowledged, ended } = await workloadOn(first);
-  await workload.start(plan);
-  await acknowledged(20);
-  client.reconnect({ endpoints: second.endpoints });
-  await workload.stop();
-  expect(await ended()).toMatchObject({ removed: false });
-});
+it(
+  'a workload does not say that its keys are removed when the connection leads to another cluster by then',
+  { tags: ['long'] },
+  async () => {
+    const [first, second] = await Promise.all([startCluster({ size: 1 }), startCluster({ size: 1 })]);
+    for (const cluster of [first, second]) store.add(cluster);
+    const { client, workload, acknowledged, ended } = await workloadOn(first);
+    await workload.start(plan);
+    await acknowledged(20);
+    client.reconnect({ endpoints: second.endpoints });
+    await workload.stop();
+    expect(await ended()).toMatchObject({ removed: false });
+  },
+);
 
 it('a workload reports a write that was acknowledged and never made', async () => {
   const cluster = store.add(await startCluster({ size: 1 }));
@@ -320,24 +336,32 @@ it('a workload reports a write that was acknowledged and never made', async () =
   expect((await ended()).check).toEqual({ missing: 1, wrong: 0 });
 });
 
-it('over a link of 2 s and 10 kB/s, a small workload is checked, and a large one does not run', async () => {
-  const cluster = store.add(await startCluster({ size: 1 }));
-  const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
-  proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
-  const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
-  const access = () => Promise.resolve({ endpoints: [proxy.url], user: null, tls: null, roundTripMs: 2000 });
-  const { workload, figures, ended } = await workloadWith({ client: () => client, access, thread: null });
-  await workload.start({ ...plan, perSecond: 2 });
-  await until('an operation has ended', () => (figures()?.acknowledged ?? 0) + (figures()?.failed ?? 0) > 0);
-  await workload.stop();
-  expect(figures()).toMatchObject({ failed: 0 });
-  expect(await ended()).toMatchObject({ check: { missing: 0, wrong: 0 } });
+it(
+  'over a link of 2 s and 10 kB/s, a small workload is checked, and a large one does not run',
+  { tags: ['long'], timeout: 120_000 },
+  async () => {
+    const cluster = store.add(await startCluster({ size: 1 }));
+    const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
+    proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
+    const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
+    const access = () =>
+      Promise.resolve({ endpoints: [proxy.url], user: null, tls: null, roundTripMs: 2000 });
+    const { workload, figures, ended } = await workloadWith({ client: () => client, access, thread: null });
+    await workload.start({ ...plan, perSecond: 2 });
+    await until(
+      'an operation has ended',
+      () => (figures()?.acknowledged ?? 0) + (figures()?.failed ?? 0) > 0,
+    );
+    await workload.stop();
+    expect(figures()).toMatchObject({ failed: 0 });
+    expect(await ended()).toMatchObject({ check: { missing: 0, wrong: 0 } });
 
-  await workload.start(plan);
-  await until('the link is measured', figures, { deadlineMs: 60_000 });
-  expect((await ended()).why).toEqual({ kind: 'narrow-link' });
-  expect(figures()).toMatchObject({ acknowledged: 0, failed: 0 });
-}, 120_000);
+    await workload.start(plan);
+    await until('the link is measured', figures, { deadlineMs: 60_000 });
+    expect((await ended()).why).toEqual({ kind: 'narrow-link' });
+    expect(figures()).toMatchObject({ acknowledged: 0, failed: 0 });
+  },
+);
 
 it.for(etcdFolders().filter(({ version }) => compareMinors(version, '3.6') >= 0))(
   'a workload ends before it fills the quota that etcd $version tells',
