@@ -52,8 +52,8 @@ function testFiles(folders: string[], isWanted: (file: string, source: string) =
     .filter((file) => file.endsWith('.test.ts') && isWanted(file, readFileSync(file, 'utf8')));
 }
 
-/** A file that replaces modules needs a process of its own. */
-const mocks = (_: string, source: string) => source.includes('vi.mock(');
+/** A file that replaces modules or the clock needs a process of its own, in which no earlier file has left anything. */
+const mocks = (_: string, source: string) => /vi\.(mock|useFakeTimers)\(/.test(source);
 const MOCKING = {
   unit: testFiles(['src-main', 'src-shared'], mocks),
   integration: testFiles(['test/integration'], mocks),

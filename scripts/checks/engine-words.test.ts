@@ -25,7 +25,6 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['body{font:', 'CSS'],
   ['sessionStorage.removeItem(', 'a page’s script'],
   ['public, max-age=', 'a header of HTTP'],
-  ['worker-src blob:', 'a header of HTTP'],
   ['[ -r /etc/profile ]', 'a shell’s start-up file'],
   ['for each in /proc/', 'a shell’s start-up file'],
   ['#!/bin/sh', 'a shell’s script'],

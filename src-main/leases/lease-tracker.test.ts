@@ -62,22 +62,26 @@ it('a lease that is listed but never found is asked for less and less often', as
   expect(left(1n)).not.toBeNull();
 });
 
-it('lease calls slow down when a server reports a new leader in every listing', async () => {
-  for (let id = 1n; id <= 5000n; id++) source.add(id, 600);
-  source.latencyMs = 0;
-  open();
-  const elect = async (times: number) => {
-    for (let round = 0; round < times; round++) {
-      source.term++;
-      await pass(1000);
-    }
-  };
-  await elect(40);
-  const before = source.asked.length;
-  await elect(4);
-  expect(source.asked.length - before).toBeGreaterThan(1000);
-  expect(source.asked.length - before).toBeLessThanOrEqual(2010);
-});
+it(
+  'lease calls slow down when a server reports a new leader in every listing',
+  { tags: ['long'] },
+  async () => {
+    for (let id = 1n; id <= 5000n; id++) source.add(id, 600);
+    source.latencyMs = 0;
+    open();
+    const elect = async (times: number) => {
+      for (let round = 0; round < times; round++) {
+        source.term++;
+        await pass(1000);
+      }
+    };
+    await elect(40);
+    const before = source.asked.length;
+    await elect(4);
+    expect(source.asked.length - before).toBeGreaterThan(1000);
+    expect(source.asked.length - before).toBeLessThanOrEqual(2010);
+  },
+);
 
 it.each([
   [50_000, 1],

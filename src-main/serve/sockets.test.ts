@@ -76,25 +76,29 @@ it('a stream whose end comes in one piece with its request is ended', async () =
   expect(streams.begun).toBeGreaterThan(0);
 });
 
-it('many large requests at once wait in the page: few of them are in work together', async () => {
-  let inWork = 0;
-  let release: () => void = () => undefined;
-  const released = new Promise<void>((resolve) => (release = resolve));
-  const put = os.handler(async () => {
-    inWork++;
-    await released;
-  });
-  const { link } = await served({ put });
-  const client = createORPCClient<{ put: Client<object, object, unknown, Error> }>(link);
-  const value = 'x'.repeat(4 * 2 ** 20);
-  const all = Promise.all(Array.from({ length: 12 }, () => client.put({ value })));
-  await until('some are in work', () => inWork >= 4);
-  await new Promise((resolve) => setTimeout(resolve, 1500));
-  expect(inWork).toBeLessThanOrEqual(5);
-  release();
-  await all;
-  expect(inWork).toBe(12);
-});
+it(
+  'many large requests at once wait in the page: few of them are in work together',
+  { tags: ['long'] },
+  async () => {
+    let inWork = 0;
+    let release: () => void = () => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    const put = os.handler(async () => {
+      inWork++;
+      await released;
+    });
+    const { link } = await served({ put });
+    const client = createORPCClient<{ put: Client<object, object, unknown, Error> }>(link);
+    const value = 'x'.repeat(4 * 2 ** 20);
+    const all = Promise.all(Array.from({ length: 12 }, () => client.put({ value })));
+    await until('some are in work', () => inWork >= 4);
+    await new Promise((resolve) => setTimeout(resolve, 1500));
+    expect(inWork).toBeLessThanOrEqual(5);
+    release();
+    await all;
+    expect(inWork).toBe(12);
+  },
+);
 
 it('a long answer is announced, and the pings behind it get its time', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });

@@ -61,7 +61,7 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     );
   });
 
-  it('exits with 1 when a promise is broken', async () => {
+  it('exits with 1 when a promise is broken', { tags: ['long'] }, async () => {
     writeFileSync(
       join(home.folder, 'own.yaml'),
       '{ title: T, about: A, steps: [{ title: S, say: S, do: [expect: no-writes] }] }',
@@ -104,6 +104,7 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
 
   it.runIf(process.getuid?.() === 0)(
     'writes into no folder behind a link that another user has planted',
+    { tags: ['long'] },
     async () => {
       const shared = join(home.folder, 'shared');
       mkdirSync(shared);
@@ -125,7 +126,7 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     expect(stderr).toContain('(found: 3.6.99');
   });
 
-  it('takes an etcd by the path of a link to it', async () => {
+  it('takes an etcd by the path of a link to it', { tags: ['long'] }, async () => {
     const { folder, version } = firstEtcd();
     symlinkSync(join(folder, 'etcd'), join(home.folder, 'etcd'));
     const script = '{ title: T, about: A, steps: [{ title: S, say: S, do: [expect: writes] }] }';

@@ -53,21 +53,25 @@ it('the host prints one line with its address, and one for programs when asked',
   expect(new URL(url).hostname).toBe('127.0.0.1');
 });
 
-it.runIf(process.platform === 'linux')('on a desktop each start has another loopback address', async () => {
-  vi.stubEnv('DISPLAY', ':0');
-  vi.stubEnv('WSL_DISTRO_NAME', '');
-  onTestFinished(() => void vi.unstubAllEnvs());
-  async function addressOfStart() {
-    const running = host();
-    const url = await running.address();
-    expect(url).toMatch(/^http:\/\/127\./);
-    expect((await session(url)).cookie).toContain('quorate_');
-    running.child.kill();
-    await running.ended;
-    return new URL(url).hostname;
-  }
-  expect(await addressOfStart()).not.toBe(await addressOfStart());
-});
+it.runIf(process.platform === 'linux')(
+  'on a desktop each start has another loopback address',
+  { tags: ['long'] },
+  async () => {
+    vi.stubEnv('DISPLAY', ':0');
+    vi.stubEnv('WSL_DISTRO_NAME', '');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    async function addressOfStart() {
+      const running = host();
+      const url = await running.address();
+      expect(url).toMatch(/^http:\/\/127\./);
+      expect((await session(url)).cookie).toContain('quorate_');
+      running.child.kill();
+      await running.ended;
+      return new URL(url).hostname;
+    }
+    expect(await addressOfStart()).not.toBe(await addressOfStart());
+  },
+);
 
 it('a second host on the same data folder ends with 3 and says who has it and at which address; the first goes on', async () => {
   const first = host();
@@ -106,26 +110,30 @@ it.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)(
   },
 );
 
-it('a signal says at once, and once, which clusters stop and which keep running', async () => {
-  const running = host();
-  const client = await clientOver(pageSocket(await session(await running.address())));
-  const create = (name: string) =>
-    client.local.create({ name, size: 1, etcdPath: null, tuning: defaultTuning, firstPort: null });
-  await create('ends');
-  const { cluster } = await create('stays');
-  await client.local.setKeepRunning({ cluster, keep: true });
-  running.child.kill('SIGINT');
-  expect(await running.ended).toBe(0);
-  expect(running.said.out.trimEnd().split('\n').slice(1)).toEqual([
-    'Stopping Quorate and the cluster ends… Left running: the cluster stays.',
-  ]);
+it(
+  'a signal says at once, and once, which clusters stop and which keep running',
+  { tags: ['long'] },
+  async () => {
+    const running = host();
+    const client = await clientOver(pageSocket(await session(await running.address())));
+    const create = (name: string) =>
+      client.local.create({ name, size: 1, etcdPath: null, tuning: defaultTuning, firstPort: null });
+    await create('ends');
+    const { cluster } = await create('stays');
+    await client.local.setKeepRunning({ cluster, keep: true });
+    running.child.kill('SIGINT');
+    expect(await running.ended).toBe(0);
+    expect(running.said.out.trimEnd().split('\n').slice(1)).toEqual([
+      'Stopping Quorate and the cluster ends… Left running: the cluster stays.',
+    ]);
 
-  const next = host();
-  const again = await clientOver(pageSocket(await session(await next.address())));
-  await again.local.remove({ cluster, typedName: 'stays' });
-});
+    const next = host();
+    const again = await clientOver(pageSocket(await session(await next.address())));
+    await again.local.remove({ cluster, typedName: 'stays' });
+  },
+);
 
-it('a second signal does not interrupt the shutdown', async () => {
+it('a second signal does not interrupt the shutdown', { tags: ['long'] }, async () => {
   const running = host();
   const client = await clientOver(pageSocket(await session(await running.address())));
   await client.local.create({
@@ -140,7 +148,7 @@ it('a second signal does not interrupt the shutdown', async () => {
   expect(await running.ended).toBe(0);
 });
 
-it('the folder of a host that was killed is taken over', async () => {
+it('the folder of a host that was killed is taken over', { tags: ['long'] }, async () => {
   const killed = host();
   await killed.address();
   killed.child.kill('SIGKILL');
@@ -195,7 +203,7 @@ it.each([
   expect(refused.said.err).toContain('Usage: serve');
 });
 
-it('a port that is taken is said, and the folder is free again', async () => {
+it('a port that is taken is said, and the folder is free again', { tags: ['long'] }, async () => {
   const first = host('--host', 'localhost');
   const { port } = new URL(await first.address());
   data = join(data, 'other');

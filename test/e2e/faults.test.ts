@@ -143,7 +143,7 @@ describe('the links of a cluster', () => {
     await view.untilLed(5);
   });
 
-  it('are split and cut by the keyboard alone', async () => {
+  it('are split and cut by the keyboard alone', { tags: ['long'] }, async () => {
     const keyboard = new Keyboard(app.page);
     const dialog = app.page.getByRole('dialog');
     await keyboard.command('Split cluster…');
@@ -179,15 +179,19 @@ describe('the links of a cluster', () => {
     await view.untilLed(5);
   });
 
-  it('are whole again when the app was killed in the middle of a fault and starts again', async () => {
-    const { leader } = await view.untilLed(5);
-    await view.card(leader).click({ button: 'right' });
-    await app.page.getByRole('menuitem', { name: 'Cut off' }).click();
-    await faults().getByText(`${leader} is cut off`).waitFor();
-    await app.kill();
-    app = await launch(home);
-    view = new ClusterView(app.page);
-    await view.untilLed(5);
-    await faults().waitFor({ state: 'detached' });
-  });
+  it(
+    'are whole again when the app was killed in the middle of a fault and starts again',
+    { tags: ['long'] },
+    async () => {
+      const { leader } = await view.untilLed(5);
+      await view.card(leader).click({ button: 'right' });
+      await app.page.getByRole('menuitem', { name: 'Cut off' }).click();
+      await faults().getByText(`${leader} is cut off`).waitFor();
+      await app.kill();
+      app = await launch(home);
+      view = new ClusterView(app.page);
+      await view.untilLed(5);
+      await faults().waitFor({ state: 'detached' });
+    },
+  );
 });

@@ -90,7 +90,7 @@ describe('the app', () => {
     await view.untilLed(3);
   });
 
-  it('leaves a cluster running that is to be kept, and finds it again', async () => {
+  it('leaves a cluster running that is to be kept, and finds it again', { tags: ['long'] }, async () => {
     const { app: first, view } = await openWithCluster();
     await view.choose('Keep running when Quorate closes');
     await first.page.getByText('Stays running').waitFor();

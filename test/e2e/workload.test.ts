@@ -52,23 +52,27 @@ it('a workload tells the room how long nothing was acknowledged when the leader 
   await workload.getByRole('button', { name: 'Start workload…' }).waitFor();
 });
 
-it('a workload stays in view while its remote cluster does not answer', async ({ onTestFinished }) => {
-  const cluster = await startCluster({ size: 1 });
-  onTestFinished(() => cluster.dispose());
-  const connections = new ConnectionView(app.page);
-  await connections.openNew();
-  await connections.type({ Endpoints: cluster.endpoints.join() });
-  await connections.saveAndConnect();
-  const workload = app.page.getByRole('region', { name: 'Workload' });
-  await workload.getByRole('button', { name: 'Start workload…' }).click();
-  await app.page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click();
-  await app.page.getByRole('button', { name: 'Start workload', exact: true }).click();
-  await workload.getByText(/^[1-9]\d* operations?\/s$/).waitFor();
+it(
+  'a workload stays in view while its remote cluster does not answer',
+  { tags: ['long'] },
+  async ({ onTestFinished }) => {
+    const cluster = await startCluster({ size: 1 });
+    onTestFinished(() => cluster.dispose());
+    const connections = new ConnectionView(app.page);
+    await connections.openNew();
+    await connections.type({ Endpoints: cluster.endpoints.join() });
+    await connections.saveAndConnect();
+    const workload = app.page.getByRole('region', { name: 'Workload' });
+    await workload.getByRole('button', { name: 'Start workload…' }).click();
+    await app.page.getByRole('dialog').getByRole('button', { name: 'Start', exact: true }).click();
+    await app.page.getByRole('button', { name: 'Start workload', exact: true }).click();
+    await workload.getByText(/^[1-9]\d* operations?\/s$/).waitFor();
 
-  await cluster.nodes[0]?.kill();
-  await app.page.getByRole('main').getByRole('button', { name: 'Retry now' }).waitFor();
-  await workload.getByText(/^Nothing acknowledged for /).waitFor();
-  await workload.getByRole('button', { name: 'Stop' }).click();
-  await workload.getByRole('button', { name: 'Close the workload' }).click();
-  await expect.poll(() => workload.count()).toBe(0);
-});
+    await cluster.nodes[0]?.kill();
+    await app.page.getByRole('main').getByRole('button', { name: 'Retry now' }).waitFor();
+    await workload.getByText(/^Nothing acknowledged for /).waitFor();
+    await workload.getByRole('button', { name: 'Stop' }).click();
+    await workload.getByRole('button', { name: 'Close the workload' }).click();
+    await expect.poll(() => workload.count()).toBe(0);
+  },
+);

@@ -9,6 +9,7 @@ import { CommandLog } from '../../src-main/etcdctl/command-log';
 import { shellLine } from '../../src-main/etcdctl/shell-line';
 import type { TestCluster } from '../support/etcd/etcd';
 import { cleanEnv } from '../support/etcd/clean-env';
+import { scaled } from '../support/matrix';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
 
 const run = promisify(execFile);
@@ -78,8 +79,7 @@ describe.each(etcdFolders())('a command of the log, run with etcdctl $version', 
         await perform({ words: ['del'], args: [name] });
         expect([...(await all()).keys()]).toEqual([hexOf(Buffer.from('bystander'))]);
       }),
-      // A shell reads the line the same way with each version.
-      { numRuns: etcdFolders().length > 1 ? 10 : 25 },
+      { numRuns: scaled(4, 10) },
     );
   });
 

@@ -228,7 +228,7 @@ describe('local clusters', () => {
     expect(await fixture.processes()).toEqual([]);
   });
 
-  it('are not kept running when the app closes while their stop waits', async () => {
+  it('are not kept running when the app closes while their stop waits', { tags: ['long'] }, async () => {
     const clusters = await fixture.open();
     const id = await startedCluster(clusters, plan(2));
     await clusters.setKeepRunning(id, true);
@@ -282,7 +282,7 @@ describe('local clusters', () => {
     expect(fixture.users.value.get(fixture.binary)).toEqual(['second']);
   });
 
-  it('made at once get ports of their own', async () => {
+  it('made at once get ports of their own', { tags: ['long'] }, async () => {
     const clusters = await fixture.open();
     const ids = await Promise.all(['a', 'b'].map((name) => clusters.create(plan(3, { name }))));
     const ports = ids.flatMap((id) =>

@@ -115,7 +115,7 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
   });
 
-  it.each([1, 5])('lets no page reach the peer port of any of %i nodes', async (size) => {
+  it.each([1, 5])('lets no page reach the peer port of any of %i nodes', { tags: ['long'] }, async (size) => {
     const id = await startedCluster(clusters, plan(size));
     for (const node of clusterOf(clusters, id).nodes) {
       for (const [path, body] of [['/members'], ['/raft', 'message']] as const)

@@ -137,7 +137,7 @@ describe.each(etcdFolders())('the members of a cluster of etcd $version', ({ fol
     await settled('all answer', allAnswer);
   });
 
-  it('are counted with one that was added and never started', async () => {
+  it('are counted with one that was added and never started', { tags: ['long'] }, async () => {
     observe();
     await settled('all vote', (state) => votersOf(state)?.length === 3);
     // etcd refuses until its members have been connected for five seconds.

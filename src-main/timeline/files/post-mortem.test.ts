@@ -75,14 +75,18 @@ it('a level that is named like a part of every object is no level', async () => 
   expect((await postMortem([fileOf(odd)])).lines).toMatchObject([{ level: 'info' }]);
 });
 
-it('logs of millions of tiny fields are refused, which take ten times their size in memory', async () => {
-  const wide = line('a became leader at term 2').replace('{', `{${'"":1,'.repeat(10_000)}`);
-  const refusal = await postMortem([fileOf(wide.repeat(301))]).then(
-    () => null,
-    (error: unknown) => error,
-  );
-  expect(refusal).toMatchObject({ data: { why: 'too-large' } });
-});
+it(
+  'logs of millions of tiny fields are refused, which take ten times their size in memory',
+  { tags: ['long'] },
+  async () => {
+    const wide = line('a became leader at term 2').replace('{', `{${'"":1,'.repeat(10_000)}`);
+    const refusal = await postMortem([fileOf(wide.repeat(301))]).then(
+      () => null,
+      (error: unknown) => error,
+    );
+    expect(refusal).toMatchObject({ data: { why: 'too-large' } });
+  },
+);
 
 it('a quiet leader is known to have run until another node lost its connection to it', async () => {
   const at = 1.7e15 + 7e6;

@@ -37,7 +37,7 @@ describe('the samples of k8s.io/api', () => {
     expect(differing.map(({ name }) => name)).toEqual([]);
   });
 
-  it('of 1.20 say what their YAML says, and keep their bytes', () => {
+  it('of 1.20 say what their YAML says, and keep their bytes', { tags: ['long'] }, () => {
     // Releases differ in which empty fields they show.
     const filled = (tree: Tree): Tree => {
       if (Array.isArray(tree)) return tree.map(filled);

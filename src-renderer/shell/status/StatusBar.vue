@@ -54,9 +54,10 @@ const silence = computed(() => {
   if (running.value && isAsking.value) return 'asking';
   return (connection.remote && health.value?.outage) ?? null;
 });
-function leaderHint({ headline, leader, vacancy }: Health): string {
+const vacancy = computed(() => health.value?.vacancy ?? 'unknown');
+function leaderHint({ headline, leader }: Health): string {
   if (headline.kind === 'stranger') return t('shell.status.strangerHint');
-  return leader ? t('shell.status.leaderHint') : t(`shell.status.vacantHint.${vacancy ?? 'unknown'}`);
+  return leader ? t('shell.status.leaderHint') : t(`shell.status.vacantHint.${vacancy.value}`);
 }
 const slow = computed(() => summary.value !== null && isSlowLink(summary.value));
 const db = computed(() => {
@@ -123,7 +124,7 @@ const db = computed(() => {
             <b class="max-w-64 truncate font-medium text-leader">{{ health.leader.name }}</b>
           </template>
           <b v-else class="font-medium text-warn">{{
-            t(`shell.status.vacant.${health.vacancy ?? 'unknown'}`)
+            t(`shell.status.vacant.${vacancy}`)
           }}</b>
         </StatusFigure>
         <StatusFigure v-if="summary.term" :hint="t('shell.status.termHint')">

@@ -134,19 +134,25 @@ describe('the terminal in the dock', () => {
     await terminal.shows(/[|│]\shttp:\/\/127\.0\.0\.1:/);
   });
 
-  it('types a command into a new terminal, so that neither a running program nor an open quote gets it', async () => {
-    await terminal.type('echo "It w""aits."; read -r line; echo "It got <$line>."');
-    await terminal.shows('It waits.');
-    await app.page.keyboard.type("echo 'unclosed ");
-    await app.page.getByRole('button', { name: 'etcdctl log', exact: true }).click();
-    const command = app.page.getByRole('row', { name: /etcdctl endpoint status/ });
-    await command.hover();
-    await command.getByRole('button', { name: 'Type it in a new terminal, without pressing Enter' }).click();
-    await terminal.shows('etcdctl endpoint status --write-out=table');
-    await terminal.input.press('Enter');
-    await terminal.shows(/[|│]\shttp:\/\/127\.0\.0\.1:/);
-    expect(await app.page.getByText('It got <etcdctl').count()).toBe(0);
-  });
+  it(
+    'types a command into a new terminal, so that neither a running program nor an open quote gets it',
+    { tags: ['long'] },
+    async () => {
+      await terminal.type('echo "It w""aits."; read -r line; echo "It got <$line>."');
+      await terminal.shows('It waits.');
+      await app.page.keyboard.type("echo 'unclosed ");
+      await app.page.getByRole('button', { name: 'etcdctl log', exact: true }).click();
+      const command = app.page.getByRole('row', { name: /etcdctl endpoint status/ });
+      await command.hover();
+      await command
+        .getByRole('button', { name: 'Type it in a new terminal, without pressing Enter' })
+        .click();
+      await terminal.shows('etcdctl endpoint status --write-out=table');
+      await terminal.input.press('Enter');
+      await terminal.shows(/[|│]\shttp:\/\/127\.0\.0\.1:/);
+      expect(await app.page.getByText('It got <etcdctl').count()).toBe(0);
+    },
+  );
 
   it('is opened from the menu of a node, and saves a snapshot of it', async () => {
     await app.page.getByRole('button', { name: 'etcdctl log', exact: true }).click();

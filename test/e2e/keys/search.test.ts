@@ -173,7 +173,7 @@ it('goes to a key from the palette, by mouse', async () => {
   await opened('/app/packed');
 });
 
-it('stops a long search by mouse and by keyboard, and runs the next', async () => {
+it('stops a long search by mouse and by keyboard, and runs the next', { tags: ['long'] }, async () => {
   // Together they inflate to 30 GB, which takes minutes.
   const value = gzipSync(gzipSync('a b '.repeat(3_750_000)));
   await putAll(

@@ -30,40 +30,49 @@ const etcdctl = (...args: string[]) =>
     nodesIn(home).map(({ clientPort }) => `http://127.0.0.1:${clientPort}`),
   )(...args);
 
-it('every playground tells what it saw when etcd’s leader is killed, and so does the story', async () => {
-  const told = {
-    'Service discovery': /consumers got [1-9]\d* answers/,
-    'Shared configuration': '3 of 3 apps are watching',
-    'Leader election': /was the elected candidate .* kept its lease/,
-    'Distributed lock': /held the lock when .* kept its lease/,
-  };
-  for (const pattern of Object.keys(told)) await view.start(pattern);
-  await view.tab('etcd fails');
-  await view.click('Kill etcd’s leader');
-  for (const [pattern, text] of Object.entries(told)) {
-    await view.open(pattern);
+it(
+  'every playground tells what it saw when etcd’s leader is killed, and so does the story',
+  { tags: ['long'] },
+  async () => {
+    const told = {
+      'Service discovery': /consumers got [1-9]\d* answers/,
+      'Shared configuration': '3 of 3 apps are watching',
+      'Leader election': /was the elected candidate .* kept its lease/,
+      'Distributed lock': /held the lock when .* kept its lease/,
+    };
+    for (const pattern of Object.keys(told)) await view.start(pattern);
     await view.tab('etcd fails');
-    await view.reads(text);
-  }
-  await view.click('Start stopped nodes');
-  await openArea(app.page, 'Cluster');
-  await view.card('worker-1').waitFor();
-  await view.click('Timeline');
-  await view.reads(told['Leader election']);
-  await view.click('Timeline');
-});
+    await view.click('Kill etcd’s leader');
+    for (const [pattern, text] of Object.entries(told)) {
+      await view.open(pattern);
+      await view.tab('etcd fails');
+      await view.reads(text);
+    }
+    await view.click('Start stopped nodes');
+    await openArea(app.page, 'Cluster');
+    await view.card('worker-1').waitFor();
+    await view.click('Timeline');
+    await view.reads(told['Leader election']);
+    await view.click('Timeline');
+  },
+);
 
-it('instances that crash, hang or are cut off leave the service, and come back', async () => {
-  await view.open('Service discovery');
-  await view.act('Kill', 'instance-1');
-  await view.act('Pause', 'instance-2');
-  await view.act('Cut off', 'instance-3');
-  await view.reads('No instance is registered');
-  await view.reads(/Failed\s*[1-9]/, view.card('consumer-1'));
-  for (const way of ['Start instance-1', 'Resume instance-2', 'Reconnect instance-3']) await view.click(way);
-  await view.reads('3 instances', view.card('consumer-1'));
-  await view.click('Stop the playground');
-});
+it(
+  'instances that crash, hang or are cut off leave the service, and come back',
+  { tags: ['long'] },
+  async () => {
+    await view.open('Service discovery');
+    await view.act('Kill', 'instance-1');
+    await view.act('Pause', 'instance-2');
+    await view.act('Cut off', 'instance-3');
+    await view.reads('No instance is registered');
+    await view.reads(/Failed\s*[1-9]/, view.card('consumer-1'));
+    for (const way of ['Start instance-1', 'Resume instance-2', 'Reconnect instance-3'])
+      await view.click(way);
+    await view.reads('3 instances', view.card('consumer-1'));
+    await view.click('Stop the playground');
+  },
+);
 
 it('apps that were away catch up, and a change is tried, rolled out and rolled back', async () => {
   const allSay = (...texts: string[]) =>
@@ -92,7 +101,7 @@ it('apps that were away catch up, and a change is tried, rolled out and rolled b
   await view.click('Stop the playground');
 });
 
-it('a cut-off leader thinks it leads, and the counter refuses it', async () => {
+it('a cut-off leader thinks it leads, and the counter refuses it', { tags: ['long'] }, async () => {
   await view.open('Leader election');
   // A lesson brings back the clients that it needs.
   await view.act('Kill', 'candidate-2');
@@ -157,7 +166,7 @@ it('an edit of a named prefix survives another area, and does not overwrite some
   expect(await etcdctl('get', '--print-value-only', '/shop/limit')).toBe('20\n');
 });
 
-it('the clients end when the app is killed, even a paused one', async () => {
+it('the clients end when the app is killed, even a paused one', { tags: ['long'] }, async () => {
   await view.start('Leader election');
   await view.act('Pause', 'candidate-1');
   await view.reads('was paused');

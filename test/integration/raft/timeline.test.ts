@@ -84,7 +84,7 @@ describe.each(etcdFolders())('on etcd $version', { timeout: 180_000 }, (etcd) =>
 });
 
 describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 }, (etcd) => {
-  it('a removal is told, and a new node with the same name is told once', () =>
+  it('a removal is told, and a new node with the same name is told once', { tags: ['long'] }, () =>
     withServices(etcd, async ({ clusters, timelines }) => {
       const cluster = await clusters.create(plan(3));
       await allNodes(clusters, cluster, 'up');
@@ -101,9 +101,10 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
         'removed',
         'starts',
       ]);
-    }));
+    }),
+  );
 
-  it('a new node is not cut off because a removed node of its name was', () =>
+  it('a new node is not cut off because a removed node of its name was', { tags: ['long'] }, () =>
     withServices(etcd, async ({ clusters, timelines }) => {
       const id = await clusters.create(plan(3));
       await allNodes(clusters, id, 'up');
@@ -116,5 +117,6 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       await allNodes(clusters, id, 'up');
       const { lanes } = timeline.picture({ from, to: timeline.end, pixels: 100 });
       expect(lanes.find((lane) => lane.node === node)?.spans.at(-1)).toMatchObject({ isCutOff: false });
-    }));
+    }),
+  );
 });

@@ -61,7 +61,7 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
 
   it(
     'comes back from a node that was killed with all that it had, the same on every node',
-    { timeout: LIMIT_MS },
+    { tags: ['long'], timeout: LIMIT_MS },
     async () => {
       // Only a follower may have applied more than its log says is agreed on.
       const node = (await leader(clusters, id)) === 'n2' ? 'n3' : 'n2';
@@ -84,7 +84,7 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
   );
 
   if (isLast(etcd))
-    it('comes back from a learner, which then votes', { timeout: LIMIT_MS }, async () => {
+    it('comes back from a learner, which then votes', { tags: ['long'], timeout: LIMIT_MS }, async () => {
       await put('kept');
       const learner = await clusters.addNode(id, false);
       await until('it has joined', () => nodeOf(clusters, id, learner).joins === null);
@@ -95,7 +95,7 @@ describe.each(etcdFolders())('a cluster that cannot go on, with etcd $version', 
       expect(await etcdctl('member', 'list')).not.toContain('true');
     });
 
-  it('has all of its data again when a recovery fails', async () => {
+  it('has all of its data again when a recovery fails', { tags: ['long'] }, async () => {
     await put('kept');
     await clusters.stop(id);
     const log = join(dataOf('n2'), 'member', 'wal');

@@ -31,5 +31,7 @@ export async function launch(home: TestHome, env: Readonly<Record<string, string
     e2eHost === 'desktop' ? await DesktopApp.launch(environment) : await ServedApp.launch(environment);
   home.closeAtEnd(app);
   watchScreen(app.page);
+  // Drawn in software, the ring's animation takes CPU time from the tests. Benches keep it, as users do.
+  if (process.env['VITEST']) await app.page.emulateMedia({ reducedMotion: 'reduce' });
   return app;
 }

@@ -13,7 +13,7 @@ test.each([
   ['lists that never end', 'a: ' + '['.repeat(200_000)],
   ['items of nested lists', 'a: ' + '[[a,'.repeat(500_000)],
   ['nested names', Array.from({ length: 1900 }, (_, at) => `${' '.repeat(at)}a:`).join('\n')],
-])('2 MB of %s are read without holding up the window', (_, text) => {
+])('2 MB of %s are read without holding up the window', { tags: ['long'] }, (_, text) => {
   expect(() => [looksLikeYaml(text), yamlEntries(text)]).not.toThrow();
 });
 
