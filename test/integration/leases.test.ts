@@ -17,6 +17,7 @@ import { Leases } from '../../src-main/leases/leases';
 import { type LeaseSource, leaseSource } from '../../src-main/leases/source';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { etcdFolders, isLast, scenarioEtcds, startCluster, type TestCluster } from '../support/etcd/etcd';
+import { grantByEtcdctl, timeToLive } from '../support/etcd/lease-commands';
 import { until } from '../support/until';
 
 const connection: ConnectionRef = { kind: 'local', cluster: 'c' };
@@ -69,20 +70,6 @@ function endOf(view: ListSource<LeaseRow>, id: string): number {
   return row.at + row.life.remainingMs;
 }
 const bytes = (text: string) => new Uint8Array(Buffer.from(text));
-
-/** etcdctl's answer: seconds left and granted, keys; -1 seconds when the lease does not exist. */
-async function timeToLive(cluster: TestCluster, id: string) {
-  const output = await cluster.etcdctl(['lease', 'timetolive', id, '--keys']);
-  const found = /granted with TTL\((\d+)s\), remaining\((-?\d+)s\)/.exec(output);
-  return found
-    ? { granted: Number(found[1]), left: Number(found[2]), output }
-    : { granted: 0, left: -1, output };
-}
-
-async function grantByEtcdctl(cluster: TestCluster, ttl: number): Promise<string> {
-  const output = await cluster.etcdctl(['lease', 'grant', String(ttl)]);
-  return (/lease ([0-9a-f]{16}) granted/.exec(output)?.[1] ?? '').replace(/^0+/, '');
-}
 
 describe.each(etcdFolders())('leases of etcd $version', (etcd) => {
   const { folder, version } = etcd;

@@ -7,6 +7,7 @@ import { databaseOf } from '../../src-main/local/data/stored-versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import { droppedAfter } from '../support/etcd/other-version';
+import { changesOf, updatedTo } from '../support/etcd/upgrades';
 import {
   allNodes,
   clusterOf,
@@ -90,34 +91,14 @@ async function updateInSteps(id: string, from: EtcdFolder, to: EtcdFolder): Prom
     await clusters.setEtcd(id, binaryOf(step));
     await servesAgain(id);
     await dataOf(id, step.version);
-    await updatedTo(id, step.version);
+    await updatedTo(clusterOf(clusters, id), step.version);
   }
 }
-
-/** Waits until each node knows that all members run that minor version. */
-async function updatedTo(id: string, version: string): Promise<void> {
-  for (const { name, clientUrl } of clusterOf(clusters, id).nodes) {
-    await until(`${name} knows of the update`, async () => {
-      const { etcdcluster } = (await (await fetch(`${clientUrl}/version`)).json()) as { etcdcluster: string };
-      return version.startsWith(etcdcluster.replace(/0$/, ''));
-    });
-  }
-}
-
-const pairs = folders.flatMap((from) =>
-  folders
-    .filter((to) => compareMinors(from.version, to.version) !== 0)
-    .map((to) => ({ from, to, kind: updateOf(from.version, to.version).kind })),
-);
-const of = (...kinds: readonly string[]) =>
-  pairs
-    .filter(({ kind }) => kinds.includes(kind))
-    .map(({ from, to }) => [from.version, to.version, from, to] as const);
 
 describe('a change of etcd', () => {
   const etcd = firstEtcd();
 
-  it.for(of('free', 'advised').slice(-1))(
+  it.for(changesOf('free', 'advised').slice(-1))(
     'from %s to %s is undone by a backup of the data from before',
     { tags: ['long'] },
     async ([, , from, to]) => {
@@ -138,7 +119,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('free', 'advised').slice(-1))(
+  it.for(changesOf('free', 'advised').slice(-1))(
     'from %s to %s offers no way back when it took place while the app was closed',
     { tags: ['long'] },
     async ([, , from, to]) => {
@@ -157,8 +138,8 @@ describe('a change of etcd', () => {
     },
   );
 
-  const detours = of('free', 'advised').flatMap(([, , from, over]) =>
-    of('free', 'advised').flatMap(([, , next, to]) =>
+  const detours = changesOf('free', 'advised').flatMap(([, , from, over]) =>
+    changesOf('free', 'advised').flatMap(([, , next, to]) =>
       next === over ? [[from.version, to.version, from, over, to] as const] : [],
     ),
   );
@@ -167,7 +148,7 @@ describe('a change of etcd', () => {
     { tags: ['long'] },
     async ([, , from, over, to]) => {
       const id = await made(from, 3);
-      await updatedTo(id, from.version);
+      await updatedTo(clusterOf(clusters, id), from.version);
       await clusters.stop(id);
       await clusters.setEtcd(id, binaryOf(over));
       for (const name of ['n1', 'n2']) await clusters.startNode(id, name);
@@ -180,21 +161,26 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('free', 'advised'))('from %s to %s keeps the data, and is for good', async ([, , from, to]) => {
-    const id = await made(from, 3);
-    await clusters.stop(id);
-    await clusters.setEtcd(id, binaryOf(to));
-    expect(clusterOf(clusters, id).etcdBefore).toEqual({ version: from.version, path: binaryOf(from) });
-    expect(fixture.users.value.has(binaryOf(from))).toBe(true);
-    expect(clusters.observer(id).state.value.rows.map(({ status }) => status)).toEqual([null, null, null]);
-    await servesAgain(id);
-    await dataOf(id, to.version);
-    expect(clusterOf(clusters, id).etcdBefore).toBeNull();
-    await clusters.stop(id);
-    await expect(clusters.setEtcd(id, binaryOf(from))).rejects.toMatchObject({ code: 'ETCD_DOWNGRADE' });
-  });
+  it.for(changesOf('free', 'advised'))(
+    'from %s to %s keeps the data, and is for good',
+    async ([, , from, to]) => {
+      const id = await made(from, 3);
+      await clusters.stop(id);
+      await clusters.setEtcd(id, binaryOf(to));
+      expect(clusterOf(clusters, id).etcdBefore).toEqual({ version: from.version, path: binaryOf(from) });
+      expect(fixture.users.value.has(binaryOf(from))).toBe(true);
+      expect(clusters.observer(id).state.value.rows.map(({ status }) => status)).toEqual([null, null, null]);
+      await servesAgain(id);
+      await dataOf(id, to.version);
+      expect(clusterOf(clusters, id).etcdBefore).toBeNull();
+      await clusters.stop(id);
+      await expect(clusters.setEtcd(id, binaryOf(from))).rejects.toMatchObject({ code: 'ETCD_DOWNGRADE' });
+    },
+  );
 
-  const from34To36 = of('stepwise').filter(([from, to]) => from.startsWith('3.4.') && to.startsWith('3.6.'));
+  const from34To36 = changesOf('stepwise').filter(
+    ([from, to]) => from.startsWith('3.4.') && to.startsWith('3.6.'),
+  );
   it.for(from34To36)(
     'from %s to %s keeps a member that joined after the last write',
     { tags: ['long'] },
@@ -234,7 +220,7 @@ describe('a change of etcd', () => {
         await clusters.setEtcd(id, binaryOf(step));
         await clusters.start(id);
         await allNodes(clusters, id, 'up');
-        await updatedTo(id, step.version);
+        await updatedTo(clusterOf(clusters, id), step.version);
         await clusters.stop(id);
       }
     },
@@ -252,7 +238,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('stepwise'))(
+  it.for(changesOf('stepwise'))(
     'from %s to %s works by way of the versions between',
     { tags: ['long'] },
     async ([, , from, to]) => {
@@ -260,7 +246,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('stepwise').slice(-1))(
+  it.for(changesOf('stepwise').slice(-1))(
     'from %s to %s is named as the reason why a node with an old backup cannot recover the cluster',
     async ([, , from, to]) => {
       const id = await made(from, 3);
@@ -278,7 +264,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('stepwise').slice(-1))(
+  it.for(changesOf('stepwise').slice(-1))(
     'from %s to %s leaves a node as it is when it is to go back to a copy from before',
     { tags: ['long'] },
     async ([, , from, to]) => {
@@ -295,7 +281,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('free', 'advised').slice(-1))(
+  it.for(changesOf('free', 'advised').slice(-1))(
     'from %s to %s lets a node go back to a copy from before',
     { tags: ['long'] },
     async ([, , from, to]) => {
@@ -309,7 +295,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('stepwise'))(
+  it.for(changesOf('stepwise'))(
     'from %s to %s is refused, and a record that has it anyway leads to the etcd that fits the data',
     async ([, , from, to]) => {
       const id = await made(from, 3);
@@ -335,11 +321,11 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for([...of('stepwise').slice(-1), ...of('older').slice(-1)])(
+  it.for([...changesOf('stepwise').slice(-1), ...changesOf('older').slice(-1)])(
     'a snapshot of %s is refused by %s, and the refusal is about the file',
     async ([, , from, to]) => {
       const id = await made(from, 1);
-      await updatedTo(id, from.version);
+      await updatedTo(clusterOf(clusters, id), from.version);
       const path = join(fixture.folder, 'saved.db');
       await fixture.etcdctl(clusterOf(clusters, id), 'snapshot', 'save', path);
       await clusters.stop(id);
@@ -351,7 +337,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  it.for(of('older'))(
+  it.for(changesOf('older'))(
     'from %s down to %s is refused until etcd took its data back',
     async ([, , from, to]) => {
       const id = await made(from, 3);
@@ -371,7 +357,7 @@ describe('a change of etcd', () => {
     },
   );
 
-  const downgrades = of('older').filter(
+  const downgrades = changesOf('older').filter(
     ([from, to]) => compareMinors(from, '3.6') >= 0 && updateOf(to, from).kind !== 'stepwise',
   );
   it.for(downgrades.slice(-1))(

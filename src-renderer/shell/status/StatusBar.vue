@@ -123,9 +123,7 @@ const db = computed(() => {
             {{ t('shell.status.leader') }}
             <b class="max-w-64 truncate font-medium text-leader">{{ health.leader.name }}</b>
           </template>
-          <b v-else class="font-medium text-warn">{{
-            t(`shell.status.vacant.${vacancy}`)
-          }}</b>
+          <b v-else class="font-medium text-warn">{{ t(`shell.status.vacant.${vacancy}`) }}</b>
         </StatusFigure>
         <StatusFigure v-if="summary.term" :hint="t('shell.status.termHint')">
           {{ t('shell.status.term') }} <b class="font-medium text-ink">{{ formatNumber(summary.term) }}</b>

@@ -12,7 +12,7 @@ import { find } from './find/find';
 import { gaps } from './gaps';
 import { hexFrame } from './hex';
 import { limitedKeymap } from './keymap';
-import { insertCrlf, withLineEndsOf } from './line-ends';
+import { insertCrlf, withLineEndsOf } from './lines/line-ends';
 import { lineModes } from './line-modes';
 import { signs } from './signs';
 import { editorTheme } from './theme';

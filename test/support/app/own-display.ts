@@ -20,5 +20,7 @@ if (command !== undefined) {
   afterAll(async () => {
     display.stdin.end();
     await ended;
+    // The next file may run in this process, and must not take another file's display of the same number.
+    delete process.env['DISPLAY'];
   });
 }

@@ -1,7 +1,7 @@
 import { SearchQuery } from '@codemirror/search';
 import type { EditorState } from '@codemirror/state';
 import { literalSource } from '@shared/literal-source';
-import { isAtCrlf } from '../line-ends';
+import { isAtCrlf } from '../lines/line-ends';
 
 /** What the find bar holds. Only a regular expression and its replacement have escapes. */
 export interface Query {

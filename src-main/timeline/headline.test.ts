@@ -5,8 +5,8 @@ import { sampleCluster, sampleMembers } from '@shared/health/sample.fixture';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { LiveValue } from '../base/live';
 import { cutOff, killed, momentsOf, type Scene, stands, wins } from '../raft/moments.fixture';
-import { Timeline } from '../timeline/timeline';
-import { LiveHealth } from './live-health';
+import { Timeline } from './timeline';
+import { LiveHealth } from '../members/live-health';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
