@@ -7,7 +7,7 @@ import { databaseOf } from '../../src-main/local/data/stored-versions';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { type EtcdFolder, etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import { droppedAfter } from '../support/etcd/other-version';
-import { changesOf, updatedTo } from '../support/etcd/upgrades';
+import { changesOf, stepsBetween, updatedTo } from '../support/etcd/upgrades';
 import {
   allNodes,
   clusterOf,
@@ -81,12 +81,7 @@ async function servesAgain(id: string): Promise<void> {
 
 /** Runs the cluster with each version after `from`, up to `to`, and expects its data each time. */
 async function updateInSteps(id: string, from: EtcdFolder, to: EtcdFolder): Promise<void> {
-  const steps = folders
-    .filter(
-      ({ version }) => compareMinors(version, from.version) > 0 && compareMinors(version, to.version) <= 0,
-    )
-    .sort((a, b) => compareMinors(a.version, b.version));
-  for (const step of steps) {
+  for (const step of stepsBetween(from, to)) {
     await clusters.stop(id);
     await clusters.setEtcd(id, binaryOf(step));
     await servesAgain(id);

@@ -54,6 +54,10 @@ it(
     await view.click('Timeline');
     await view.reads(told['Leader election']);
     await view.click('Timeline');
+    for (const pattern of Object.keys(told)) {
+      await view.open(pattern);
+      await view.click('Stop the playground');
+    }
   },
 );
 
@@ -61,7 +65,7 @@ it(
   'instances that crash, hang or are cut off leave the service, and come back',
   { tags: ['long'] },
   async () => {
-    await view.open('Service discovery');
+    await view.start('Service discovery');
     await view.act('Kill', 'instance-1');
     await view.act('Pause', 'instance-2');
     await view.act('Cut off', 'instance-3');
@@ -77,7 +81,7 @@ it(
 it('apps that were away catch up, and a change is tried, rolled out and rolled back', async () => {
   const allSay = (...texts: string[]) =>
     Promise.all(texts.map((text, index) => view.reads(text, view.card(`app-${index + 1}`))));
-  await view.open('Shared configuration');
+  await view.start('Shared configuration');
   await view.tab('How it works');
   await view.act('Kill', 'app-1');
   await view.act('Pause', 'app-2');
@@ -102,7 +106,7 @@ it('apps that were away catch up, and a change is tried, rolled out and rolled b
 });
 
 it('a cut-off leader thinks it leads, and the counter refuses it', { tags: ['long'] }, async () => {
-  await view.open('Leader election');
+  await view.start('Leader election');
   // A lesson brings back the clients that it needs.
   await view.act('Kill', 'candidate-2');
   await view.act('Kill', 'candidate-3');
@@ -129,7 +133,7 @@ it('a holder that wakes too late loses an update only without its token', async 
     await view.reads(/^Holds the lock/, view.clients);
     await view.click(/^Resume/);
   };
-  await view.open('Distributed lock');
+  await view.start('Distributed lock');
   await oversleep('A pause');
   await view.reads('1 late write refused');
   await view.reads('none is lost');
