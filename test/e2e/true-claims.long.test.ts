@@ -198,7 +198,8 @@ describe('the window', () => {
     await page.getByRole('tab', { name: '2: after' }).waitFor();
     await terminal.shows('etcdctl endpoint status --write-out=table');
     await page.keyboard.press('Enter');
-    await terminal.shows(`| ${after.endpoints.join()}`);
+    // The lines of the table look different in each version of etcdctl.
+    await terminal.shows(` ${after.endpoints.join()} `);
   });
 
   it('keeps the name of a connection, its status bar and its members’ columns in view, however long the texts of its server are', async () => {

@@ -398,10 +398,10 @@ it.for(etcdFolders().slice(0, 1))(
 it('later writes do not hide the loss of earlier ones', async () => {
   const cluster = store.add(await startCluster({ size: 1 }));
   const { workload, figures, ended } = await workloadOn(cluster);
-  await workload.start({ ...plan, readPercent: 0, keys: 1 });
-  await until('it has written', () => figures()?.acknowledged);
+  await workload.start({ ...plan, perSecond: 20, readPercent: 0, keys: 1 });
+  await until('it has written', () => (figures()?.acknowledged ?? 0) > 0);
   await cluster.etcdctl(['del', '--prefix', '']);
-  await until('it has written again', () => cluster.etcdctl(['get', '--prefix', '']));
+  await until('it has written again', async () => (await cluster.etcdctl(['get', '--prefix', ''])) !== '');
   await workload.stop();
   expect((await ended()).check).toMatchObject({ missing: null, undecided: 'unknown-cause' });
 });
