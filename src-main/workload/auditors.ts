@@ -104,8 +104,8 @@ export class Auditors {
   }
 
   async #catchUp(isBehind: () => boolean): Promise<void> {
-    const timeouts = AbortSignal.timeout(CATCH_UP_MS);
-    while (isBehind() && !timeouts.aborted) await pause(REST_MS);
+    const deadline = AbortSignal.timeout(CATCH_UP_MS);
+    while (isBehind() && !deadline.aborted) await pause(REST_MS);
   }
 
   #key(name: string): Buffer {

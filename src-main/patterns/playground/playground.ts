@@ -192,8 +192,8 @@ export class Playground {
   }
 
   async #until<T>(find: () => T): Promise<T> {
-    const timeouts = AbortSignal.timeout(MAX_WAIT_MS);
-    while (!find() && !timeouts.aborted && !this.#store.disposed) await pause(LOOK_MS);
+    const deadline = AbortSignal.timeout(MAX_WAIT_MS);
+    while (!find() && !deadline.aborted && !this.#store.disposed) await pause(LOOK_MS);
     return find();
   }
 
