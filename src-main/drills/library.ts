@@ -6,7 +6,8 @@ import { type ListedDrill, MAX_DRILL_LENGTH } from '@shared/contract/drills';
 import { writeAtomically } from '../base/files/atomic-file';
 import { withFileFailures } from '../base/files/file-failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
-import { readRegular } from '../base/files/regular-file';
+import { readBytes } from '../base/files/regular-file';
+import { textOfFile } from '../base/files/text-file';
 import { type Live, LiveValue } from '../base/live';
 import { PRIVATE_FOLDER } from '../base/files/modes';
 import { readDrill } from './read-drill';
@@ -23,10 +24,10 @@ export const builtIn: ReadonlyMap<string, string> = new Map(
   Object.entries(files).map(([path, yaml]) => [basename(path, '.yaml').replace(/^\d+-/, ''), yaml]),
 );
 
-/** The text of a drill's file. Throws as `fileFailure`. */
-export function readDrillFile(path: string): Promise<string> {
+/** The text of a drill's file. Throws NOT_TEXT, or as `fileFailure`. */
+export async function readDrillFile(path: string): Promise<string> {
   // A character takes up to three bytes.
-  return withFileFailures(path, 'read', () => readRegular(path, 3 * MAX_DRILL_LENGTH));
+  return textOfFile(await withFileFailures(path, 'read', () => readBytes(path, 3 * MAX_DRILL_LENGTH)), path);
 }
 
 /** The drills that are built in, and the user's own: YAML files in one folder, whose names are their IDs. */

@@ -7,7 +7,7 @@ import { drillSize } from '@shared/contract/drill-script';
 import type { DrillOrder } from '@shared/contract/drills';
 import { shown } from '@shared/visible-text';
 import * as v from 'valibot';
-import { errorText } from '../base/failure';
+import { errorText, failureOf } from '../base/failure';
 import { dataFolderPath } from '../base/files/data-folder';
 import { isUntrustedPath } from '../base/files/owner';
 import { openRegular } from '../base/files/regular-file';
@@ -74,8 +74,11 @@ async function main(parts: DisposableStore, signal: AbortSignal): Promise<number
 }
 
 async function scriptOf(name: string): Promise<DrillOrder['script']> {
-  const yaml = builtIn.get(name) ?? (await readDrillFile(name).catch(() => null));
-  if (yaml === null) throw new Error(texts.drill.notFound(name));
+  const refuse = (error: unknown): never => {
+    const isNotText = failureOf(error).code === 'NOT_TEXT';
+    throw new Error(isNotText ? texts.drill.notText(name) : texts.drill.notFound(name));
+  };
+  const yaml = builtIn.get(name) ?? (await readDrillFile(name).catch(refuse));
   const { script, problems } = await readDrill(yaml);
   if (!script) throw new Error(problems.map(texts.drill.problem).join('\n'));
   return script;

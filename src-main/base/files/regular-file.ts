@@ -70,34 +70,44 @@ export async function openRegular(path: string, use: Use, mode?: number): Promis
 const MAX_BYTES = 16 * 1024 * 1024;
 
 /**
- * The text of a regular file. Throws as `openRegularSync` does, and EFBIG for a file of more than `maxBytes`. It counts
+ * The bytes of a regular file. Throws as `openRegularSync` does, and EFBIG for a file of more than `maxBytes`. It counts
  * what it reads, because a file in /proc can report a size of 0 and have gigabytes.
  */
-export function readRegularSync(path: string, maxBytes = MAX_BYTES): string {
+export function readBytesSync(path: string, maxBytes = MAX_BYTES): Buffer {
   const descriptor = openRegularSync(path, 'read');
   try {
-    const text = new BoundedText(path, maxBytes);
-    while (text.take(readSync(descriptor, text.piece)));
-    return text.toString();
+    const content = new BoundedContent(path, maxBytes);
+    while (content.take(readSync(descriptor, content.piece)));
+    return content.bytes();
   } finally {
     closeSync(descriptor);
   }
 }
 
-/** `readRegularSync` without blocking the event loop. */
-export async function readRegular(path: string, maxBytes = MAX_BYTES): Promise<string> {
+/** `readBytesSync` without blocking the event loop. */
+export async function readBytes(path: string, maxBytes = MAX_BYTES): Promise<Buffer> {
   const handle = await openRegular(path, 'read');
   try {
-    const text = new BoundedText(path, maxBytes);
-    while (text.take((await handle.read(text.piece)).bytesRead));
-    return text.toString();
+    const content = new BoundedContent(path, maxBytes);
+    while (content.take((await handle.read(content.piece)).bytesRead));
+    return content.bytes();
   } finally {
     await handle.close();
   }
 }
 
+/** The text of a file that Quorate wrote. For a user's file, see `textOfFile`. Throws as `readBytesSync`. */
+export function readRegularSync(path: string, maxBytes = MAX_BYTES): string {
+  return readBytesSync(path, maxBytes).toString();
+}
+
+/** `readRegularSync` without blocking the event loop. */
+export async function readRegular(path: string, maxBytes = MAX_BYTES): Promise<string> {
+  return (await readBytes(path, maxBytes)).toString();
+}
+
 /** Collects a file that is read into `piece`, one read after the other. */
-class BoundedText {
+class BoundedContent {
   readonly piece = Buffer.allocUnsafe(2 ** 16);
   readonly #pieces: Buffer[] = [];
   #bytes = 0;
@@ -115,8 +125,8 @@ class BoundedText {
     return bytesRead > 0;
   }
 
-  toString(): string {
-    return Buffer.concat(this.#pieces).toString();
+  bytes(): Buffer {
+    return Buffer.concat(this.#pieces);
   }
 }
 

@@ -47,6 +47,7 @@ Built in: ${ids.join(', ')}`,
   wrongSize: '--nodes takes a number from 3 to 9.',
   notFound: (name: string) =>
     `“${name}” is neither a built-in drill nor a file that can be read. See --help.`,
+  notText: (file: string) => `${file} is not UTF-8 text. Save it as UTF-8, then try again.`,
   notWritable: (file: string) =>
     `Quorate cannot write “${file}”. Choose a regular file, not a link, in an existing folder of your own.`,
   noEtcd: (wanted: string, found: readonly string[]) =>

@@ -20,6 +20,8 @@ export const fileFailures = {
   TOO_MANY_FILES: v.object({ path: v.string() }),
   /** Somebody deleted, replaced or truncated the file while it was being written. */
   FILE_DELETED: v.object({ path: v.string() }),
+  /** The file is neither valid UTF-8, nor UTF-16 with a byte order mark. `path` may be just its name. */
+  NOT_TEXT: v.object({ path: v.string() }),
   /** The system cannot use that file or folder, such as for an error of the disk (EIO). `detail` is its own text. */
   FILE_UNUSABLE: v.object({ path: v.string(), code: v.string(), detail: v.string() }),
   /**
