@@ -2,11 +2,17 @@
 // those for each file takes longer than the tests themselves. So each file gets new copies of our modules, and what it
 // leaves in the page is removed.
 import { disableAutoUnmount } from '@vue/test-utils';
-import { afterAll, vi } from 'vitest';
+import { afterAll, beforeEach, vi } from 'vitest';
 
 const undo: (() => void)[] = [];
 
 vi.resetModules();
+
+const { savedPreferences, unsavedPreferences } = await import('./settings/preferences');
+beforeEach(() => {
+  savedPreferences.value = {};
+  unsavedPreferences.clear();
+});
 
 for (const target of [window, document] as EventTarget[]) {
   const add = target.addEventListener.bind(target);

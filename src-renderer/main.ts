@@ -7,6 +7,7 @@ import { language } from './i18n/language';
 import { areasKey } from './navigation/area';
 import { isAudience } from './navigation/presenting';
 import { connection } from './rpc/engine';
+import { syncPreferences } from './settings/sync-preferences';
 import { keepFocus } from './shell/keep-focus';
 import { keepPage } from './shell/keep-page';
 import { reportUnexpected } from './shell/unexpected';
@@ -25,4 +26,6 @@ window.addEventListener('unhandledrejection', (event) => {
   event.preventDefault();
   reportUnexpected(event.reason);
 });
-app.provide(areasKey, areas).use(createPinia()).mount('#app');
+app.provide(areasKey, areas).use(createPinia());
+if (isAudience) app.mount('#app');
+else void syncPreferences().then(() => app.mount('#app'));

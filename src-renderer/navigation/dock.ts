@@ -1,5 +1,6 @@
 import type { AreaName } from '@shared/contract/contract';
 import { ref, watch, type Ref } from 'vue';
+import { preferences } from '../settings/preferences';
 
 /** Names a panel of the dock by its area. */
 export type PanelId = AreaName;
@@ -33,7 +34,7 @@ export function clampHeight(height: number, windowHeight: number): number {
 }
 
 function stored(): { open: boolean; height: number } {
-  const [state = '', height = ''] = (localStorage.getItem(STORED) ?? '').split(' ');
+  const [state = '', height = ''] = (preferences.get(STORED) ?? '').split(' ');
   const px = Number.parseInt(height, 10);
   return { open: state === 'open', height: Number.isFinite(px) ? px : DEFAULT_HEIGHT };
 }
@@ -51,7 +52,7 @@ function makeDock(): DockState {
     asked.value++;
   }
   watch([open, height], () => {
-    localStorage.setItem(STORED, `${open.value ? 'open' : 'closed'} ${height.value}`);
+    preferences.set(STORED, `${open.value ? 'open' : 'closed'} ${height.value}`);
   });
   return {
     open,
@@ -69,7 +70,7 @@ function makeDock(): DockState {
 
 let dock: DockState | null = null;
 
-/** The window's only dock. Its height and open state are saved in localStorage. */
+/** The window's only dock. Its height and open state are saved in the preferences. */
 export function useDock(): DockState {
   dock ??= makeDock();
   return dock;

@@ -1,4 +1,4 @@
-import { beforeEach, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Command } from '../actions/commands';
 import { paletteItems, recentCommands, remember } from './palette-items';
 
@@ -11,8 +11,6 @@ const command = (id: string, why: string | null = null): Command => ({
 const all = ['theme.toggle', 'keys.remove', 'keys.new', 'leases.grant', 'settings.open'].map((id) =>
   command(id, id === 'keys.remove' ? 'This connection is read-only.' : null),
 );
-
-beforeEach(() => localStorage.clear());
 
 it('what was chosen lately comes first, then what the shown area can do, and last what is impossible, with its reason', () => {
   const items = paletteItems(all, { area: 'keys', recent: ['settings.open', 'gone'] });

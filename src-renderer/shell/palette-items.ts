@@ -1,5 +1,6 @@
 import type { Command } from '../actions/commands';
 import { shortcutText } from '../actions/shortcut';
+import { preferences } from '../settings/preferences';
 import type { PaletteItem } from '../ui/overlays/palette';
 
 const STORED = 'quorate.recentCommands';
@@ -8,13 +9,13 @@ const MAX_RECENT = 5;
 
 /** The commands that the user chose lately, the latest first. */
 export function recentCommands(): readonly string[] {
-  return (localStorage.getItem(STORED) ?? '').split(' ').filter((id) => id !== '');
+  return (preferences.get(STORED) ?? '').split(' ').filter((id) => id !== '');
 }
 
 /** Remembers that the user chose a command. */
 export function remember(id: string): void {
   const others = recentCommands().filter((each) => each !== id);
-  localStorage.setItem(STORED, [id, ...others].slice(0, MAX_RECENT).join(' '));
+  preferences.set(STORED, [id, ...others].slice(0, MAX_RECENT).join(' '));
 }
 
 /** Areas whose commands are registered by several parts, by the start of their IDs; what matters most there comes first. */

@@ -45,6 +45,10 @@ export const settingsState = v.object({
 });
 export type SettingsState = v.InferOutput<typeof settingsState>;
 
+const preferences = v.record(v.string(), v.string());
+/** What windows remember between starts, such as their layout: texts by name. */
+export type Preferences = v.InferOutput<typeof preferences>;
+
 export const settings = {
   watch: live(v.object({}), settingsState),
   /**
@@ -52,4 +56,9 @@ export const settings = {
    * saved.
    */
   update: procedure.input(v.partial(settingsValues)).output(settingsValues),
+  preferences: {
+    watch: live(v.object({}), preferences),
+    /** Sets a preference, or removes it with null. It applies even if it cannot be saved. */
+    set: procedure.input(v.object({ name: v.string(), value: v.nullable(v.string()) })).output(v.void()),
+  },
 };

@@ -7,6 +7,7 @@ import { recogniseStore, storeKindOf } from '../../connection/store-kind';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
+import { preferences } from '../../settings/preferences';
 import UiButton from '../../ui/buttons/UiButton.vue';
 
 /** Recognises the store, and says what it is until the user dismisses that. Remounted for each connection. */
@@ -34,10 +35,10 @@ watch(
 onScopeDispose(() => clearTimeout(again));
 
 const stored = `quorate.keys.store ${nameOf(connection)}`;
-const dismissed = ref(localStorage.getItem(stored));
+const dismissed = ref(preferences.get(stored));
 function dismiss(): void {
   dismissed.value = kind.value;
-  localStorage.setItem(stored, kind.value);
+  preferences.set(stored, kind.value);
   emit('dismissed');
 }
 </script>

@@ -20,7 +20,6 @@ const { state } = fakeLive(calls.watch);
 const members = fakeLive(fakeEngine.members.watch);
 enableAutoUnmount(afterEach);
 beforeEach(() => {
-  localStorage.clear();
   setActivePinia(createPinia());
   calls.setEtcd.mockReset();
 });

@@ -6,6 +6,7 @@ import { t } from '../../i18n/text';
 import { connection as engineConnection, engine } from '../../rpc/engine';
 import { TransportLost } from '../../rpc/failure';
 import { useLive } from '../../rpc/live';
+import { preferences } from '../../settings/preferences';
 import { showToast } from '../../ui/overlays/toast';
 import { announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
@@ -67,11 +68,11 @@ export const useTerminals = defineStore('terminals', () => {
     paste: HeldPaste | null;
     see: string | null;
   }>({ leave: 0, search: 0, follow: null, paste: null, see: null });
-  const readable = ref(localStorage.getItem(READABLE) === 'on');
+  const readable = ref(preferences.get(READABLE) === 'on');
   let size: ScreenSize = { columns: 80, rows: 24 };
 
   watch(readable, (on) => {
-    localStorage.setItem(READABLE, on ? 'on' : 'off');
+    preferences.set(READABLE, on ? 'on' : 'off');
     for (const { screen } of views.values()) screen.readable = on;
   });
 

@@ -86,6 +86,7 @@ export default {
     delete: 'The system refused to delete {path}.',
     'open-data-folder': 'The system refused to open the data folder: {path}.',
     'write-connections': 'The system refused to write the connections: {path}.',
+    'write-preferences': 'The system refused to write the preferences: {path}.',
     'write-bookmarks': 'The system refused to write the bookmarks: {path}.',
     'write-jobs': 'The system refused to write the jobs: {path}.',
     'write-schemas': 'The system refused to write the protobuf schemas: {path}.',

@@ -192,6 +192,7 @@ export const fileActions = v.picklist([
   'delete',
   'open-data-folder',
   'write-connections',
+  'write-preferences',
   'write-bookmarks',
   'write-jobs',
   'write-schemas',

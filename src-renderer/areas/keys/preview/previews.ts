@@ -1,8 +1,9 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import type { ValuePreview } from '@shared/contract/values';
-import { inject, type InjectionKey, provide, ref } from 'vue';
+import { computed, inject, type InjectionKey, provide } from 'vue';
 import { t } from '../../../i18n/text';
+import { preferences } from '../../../settings/preferences';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import { formatBytes, shortened } from '../../../words/format';
 import { useValuePreviews } from './value-previews';
@@ -16,7 +17,7 @@ export function previewText({ fact, line }: ValuePreview): string {
 
 const STORED = 'quorate.keys.preview';
 const choices = ['value', 'size', 'none'] as const;
-const chosen = ref(choices.find((choice) => choice === localStorage.getItem(STORED)) ?? 'value');
+const chosen = computed(() => choices.find((choice) => choice === preferences.get(STORED)) ?? 'value');
 
 /** The entries of a menu that chooses what the tree shows beside its keys. Reactive. */
 export function previewMenu(): readonly MenuItem[] {
@@ -25,10 +26,7 @@ export function previewMenu(): readonly MenuItem[] {
     id: `preview ${choice}`,
     label: t(`contents.preview.choice.${choice}`),
     checked: chosen.value === choice,
-    run() {
-      chosen.value = choice;
-      localStorage.setItem(STORED, choice);
-    },
+    run: () => preferences.set(STORED, choice),
   }));
 }
 

@@ -99,7 +99,6 @@ function fakeTree(): KeyTreeWindow {
 enableAutoUnmount(afterEach);
 beforeEach(() => {
   everything.value = all;
-  localStorage.clear();
   vi.stubGlobal('ResizeObserver', Observer);
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(440);
 });

@@ -37,7 +37,6 @@ enableAutoUnmount(afterEach);
 const scope = effectScope();
 afterEach(() => scope.stop());
 beforeEach(() => {
-  localStorage.clear();
   setActivePinia(createPinia());
 });
 

@@ -5,7 +5,6 @@ import TreeToolbar from './TreeToolbar.vue';
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {
-  localStorage.clear();
   vi.useFakeTimers();
 });
 afterEach(() => vi.useRealTimers());

@@ -1,4 +1,5 @@
 import { computed, type Ref, ref, watch } from 'vue';
+import { preferences } from '../../../settings/preferences';
 import { useWindowSize } from '../../../ui/scale';
 
 /** Px: the initial width, and the smallest usable one. */
@@ -9,12 +10,12 @@ const BESIDE = 72 + 340;
 const STORED = 'quorate.keys.width';
 
 function stored(): number {
-  const px = Number.parseInt(localStorage.getItem(STORED) ?? '', 10);
+  const px = Number.parseInt(preferences.get(STORED) ?? '', 10);
   return Number.isFinite(px) ? px : DEFAULT_WIDTH;
 }
 
 /**
- * The tree's width, saved in this window's storage; the value beside it keeps half of the window, and more of a narrow
+ * The tree's width, saved in the preferences; the value beside it keeps half of the window, and more of a narrow
  * one. Follows the window until the effect scope ends.
  */
 export function useTreeWidth(): { width: Ref<number>; min: number; max: Readonly<Ref<number>> } {
@@ -23,7 +24,7 @@ export function useTreeWidth(): { width: Ref<number>; min: number; max: Readonly
     Math.max(MIN_WIDTH, Math.min(Math.floor(room.value.width / 2), room.value.width - BESIDE)),
   );
   const width = ref(stored());
-  watch(width, (now) => localStorage.setItem(STORED, String(now)));
+  watch(width, (now) => preferences.set(STORED, String(now)));
   const clamped = computed({
     get: () => Math.min(max.value, Math.max(MIN_WIDTH, width.value)),
     set: (now) => (width.value = now),

@@ -30,7 +30,6 @@ afterEach(() => {
   disposePinia(pinia);
 });
 beforeEach(async () => {
-  localStorage.clear();
   setActivePinia((pinia = createPinia()));
   scope = effectScope();
   answerAlways(open, () => never);

@@ -67,7 +67,6 @@ let pinia: Pinia;
 afterEach(() => disposePinia(pinia));
 withoutFormats();
 beforeEach(() => {
-  localStorage.clear();
   setActivePinia((pinia = createPinia()));
   stored.clear();
   for (const key of ['a', 'b']) put(key);

@@ -2,6 +2,7 @@ import { fromText, toText } from '@shared/bytes';
 import { containsDelimiter, MAX_DELIMITERS } from '@shared/delimiters';
 import { ref, type Ref, watch } from 'vue';
 import { t } from '../../../i18n/text';
+import { preferences } from '../../../settings/preferences';
 
 /** The delimiters in a text, which has blanks between them. */
 export function signsOf(text: string): string[] {
@@ -34,9 +35,9 @@ export interface Switch {
   toggle(): void;
 }
 
-/** A switch that is saved in this window's storage. */
+/** A switch that is saved in the preferences. */
 export function storedSwitch(name: string, atFirst: boolean): Switch {
-  const isOn = ref((localStorage.getItem(name) ?? String(atFirst)) === 'true');
-  watch(isOn, (now) => localStorage.setItem(name, String(now)));
+  const isOn = ref((preferences.get(name) ?? String(atFirst)) === 'true');
+  watch(isOn, (now) => preferences.set(name, String(now)));
   return { isOn, toggle: () => (isOn.value = !isOn.value) };
 }

@@ -1,6 +1,7 @@
 import { fromText, type ParsedText, hasCapital } from '@shared/bytes';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
+import { preferences } from '../../../settings/preferences';
 import { useSearchText } from '../../../ui/form/search-text';
 import { showToast } from '../../../ui/overlays/toast';
 import { Folders } from './folders';
@@ -15,7 +16,7 @@ export interface Selection {
 
 /** The view of a window on one connection; survives hiding the area. */
 export interface KeysView {
-  /** The delimiters, as text with escapes and blanks between them; '' gives a flat list. Saved in this window's storage. */
+  /** The delimiters, as text with escapes and blanks between them; '' gives a flat list. Saved in the preferences. */
   readonly delimiter: Readonly<Ref<string>>;
   readonly delimiters: ComputedRef<Uint8Array[]>;
   /** Off at first: where keys come and go, joined rows split and join with them. */
@@ -56,7 +57,7 @@ const NOTHING = new Uint8Array(0);
 /** A view of the connection `id`, for as long as the window lives. */
 export function createView(id: string): KeysView {
   const stored = `${STORED} ${id}`;
-  const delimiter = ref(readDelimiter(localStorage.getItem(stored)));
+  const delimiter = ref(readDelimiter(preferences.get(stored)));
   const { typed, search } = useSearchText();
   const parsed = computed(() => fromText(typed.value));
   const filter = shallowRef<Uint8Array>(NOTHING);
@@ -79,7 +80,7 @@ export function createView(id: string): KeysView {
     { flush: 'sync' },
   );
   watch(delimiter, (now) => {
-    localStorage.setItem(stored, now);
+    preferences.set(stored, now);
     openFirst();
   });
 

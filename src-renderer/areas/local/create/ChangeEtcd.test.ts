@@ -41,7 +41,6 @@ const old: EtcdInstall = {
   problem: { code: 'ETCD_TOO_OLD', data: { version: '3.3.10', minimum: '3.4.0' } },
 };
 beforeEach(() => {
-  localStorage.clear();
   setActivePinia(createPinia());
   calls.setEtcd.mockResolvedValue();
   fakeEngine.toolchain.rescan.mockResolvedValue();

@@ -15,7 +15,6 @@ fakeLive(fakeEngine.jobs.watch);
 fakeLive(fakeEngine.toolchain.watch);
 enableAutoUnmount(afterEach);
 beforeEach(() => {
-  localStorage.clear();
   setActivePinia(createPinia());
   calls.suggest.mockResolvedValue({ name: 'demo', firstPort: null });
   calls.create.mockResolvedValue({ cluster: 'c1' });

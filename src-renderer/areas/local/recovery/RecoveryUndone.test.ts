@@ -18,7 +18,6 @@ function tell(recoveryUndone: boolean): void {
 }
 
 it('a restore that was undone is announced until a node starts', async () => {
-  localStorage.clear();
   setActivePinia(createPinia());
   tell(true);
   const wrapper = mount(RecoveryUndone);

@@ -27,7 +27,6 @@ const told = (...clusters: ClustersState['clusters']) => {
 const taken: FailureValue = { code: 'NAME_TAKEN', data: { name: 'demo' } };
 
 beforeEach(() => {
-  localStorage.clear();
   sessionStorage.clear();
   setActivePinia(createPinia());
 });
