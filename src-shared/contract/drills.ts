@@ -39,6 +39,8 @@ const listed = v.object({
   title: v.string(),
   yaml: v.string(),
   path: v.nullable(v.string()),
+  /** Why its file cannot be read. `yaml` is empty then. */
+  failure: v.optional(failureValue),
 });
 export type ListedDrill = v.InferOutput<typeof listed>;
 
