@@ -25,8 +25,8 @@ export const leaseFilters = ['any', 'some', 'none'] as const;
 
 const searchPattern = v.object({
   /**
-   * Escaped text; an empty one matches everything. A glob matches the whole, with `*` for any text and `?` for one
-   * character. A regular expression is JavaScript's, and its `^` and `$` match at each line.
+   * Escaped text; an empty one matches everything. A glob matches the whole, with `*` for any text, `?` for one
+   * character and `[34]` for one of a set. A regular expression is JavaScript's, and its `^` and `$` match at each line.
    */
   text: upTo(MAX_SOUGHT),
   mode: v.picklist(searchModes),

@@ -17,14 +17,14 @@ const escaped = v.pipe(
   v.check((typed) => fromText(typed).ok),
 );
 
-/** The tests that compare a value with an operand. `above` and `below` compare numbers; `matches` takes a pattern. */
+/** The tests that compare a value with an operand. `above` and `below` compare numbers; `matches` takes a glob. */
 export const comparisons = ['is', 'isNot', 'contains', 'matches', 'above', 'below'] as const;
 /** `changed` needs the previous value, except for a key that is created or deleted. */
 export const valueTests = ['any', 'changed', ...comparisons] as const;
 
 /** What a filter or an alert asks of an event. All parts must hold. A deletion has the value and lease that it deleted. */
 export const condition = v.object({
-  /** A pattern for the whole key, in which `*` stands for any bytes; empty for every key. */
+  /** A glob for the whole key, with `*`, `?` and sets such as `[34]`; empty for every key. */
   key: escaped,
   /** An ID in hex; null for every event. */
   lease: v.nullable(v.pipe(v.string(), v.regex(/^(any|none|[0-9a-f]{1,16})$/))),

@@ -1,3 +1,4 @@
+import { withoutRoot } from '@shared/values/field-path';
 import { jsonOf } from '@shared/values/json';
 import { membersOf } from '../json-members';
 
@@ -9,12 +10,13 @@ const NOT_PLAIN_INTEGER = /(?:\d[.eE][-+\deE]*|-0)\s*[,\]}]/;
 const STRING_OR_BLANKS = /("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g;
 
 /**
- * Reads the field at a path such as `spec.ports[0].name` or `labels["app.kubernetes.io/name"]`: the text of a string, and anything
+ * Reads the field at a path such as `spec.ports[0].name`, `$.n` or `labels["app.kubernetes.io/name"]`: the text of a string, and anything
  * else as it is written, without blanks. The result is null when the value is not JSON or lacks the field. Of members with the same
  * name, the last counts.
  */
 export function fieldOf(path: string): (value: Buffer) => Buffer | null {
-  const names = [...path.matchAll(/"([^"]*)"|[^.[\]]+/g)].map(([plain, quoted]) => quoted ?? plain);
+  const steps = withoutRoot(path).matchAll(/(["'])(.*?)\1|[^.[\]]+/g);
+  const names = [...steps].map(([plain, , quoted]) => quoted ?? plain);
   return (value) => {
     if (value.length > MAX_PARSED || !/^\s*([[{]|$)/.test(value.toString('latin1', 0, 8))) return null;
     const json = value.toString();

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { emptyQuery } from '@shared/contract/search';
@@ -19,6 +19,20 @@ it('keeps one bookmark of each kind and name, for each connection', () => {
   for (const bookmark of [key, search('old'), search('new')]) open().add({ connection, bookmark });
   open().add({ connection: { kind: 'remote', id: 'other' }, bookmark: key });
   expect(saved()).toEqual([key, search('new')]);
+});
+
+it('a glob that was saved before globs had sets still finds its brackets', () => {
+  const search = (mode: string, text: string) => ({
+    kind: 'search',
+    name: mode,
+    query: { ...emptyQuery, mode, text },
+  });
+  const entries = [key, search('glob', '*[0]'), search('regex', '[0]')].map((bookmark) => ({
+    connection,
+    bookmark,
+  }));
+  writeFileSync(join(folder, 'bookmarks.json'), JSON.stringify({ version: 1, entries }));
+  expect(saved()).toEqual([key, search('glob', '*\\x5b0]'), search('regex', '[0]')]);
 });
 
 it('forgets those of a deleted connection, but not of one that could not be read', () => {

@@ -11,9 +11,20 @@ import type { Log } from '../../base/log';
 
 const entry = v.object({ connection: connectionRef, bookmark });
 type Entry = v.InferOutput<typeof entry>;
+const content = v.object({ entries: v.array(entry) });
 
 /** `bookmarks.json`. To change it, see `FileFormat`. */
-const format = FileFormat.first(v.object({ entries: v.array(entry) }));
+const format = FileFormat.first(content).next(content, ({ entries }) => ({
+  entries: entries.map(withLiteralBrackets),
+}));
+
+/** In format 1, a glob has no sets. */
+function withLiteralBrackets(old: Entry): Entry {
+  const { bookmark: saved } = old;
+  if (saved.kind !== 'search' || saved.query.mode !== 'glob') return old;
+  const text = saved.query.text.replaceAll('[', '\\x5b');
+  return { ...old, bookmark: { ...saved, query: { ...saved.query, text } } };
+}
 
 /** For each connection. A window follows every bookmarked key. */
 export const MAX_BOOKMARKS = 50;

@@ -72,6 +72,11 @@ it.each(['substring', 'regex'] as const)(
   },
 );
 
+it('finds a glob with a set, even one that is longer than its text', () => {
+  expect(snippetOf('n3', 'n[345]', 'glob')).toBeDefined();
+  expect(snippetOf('n2', 'n[345]', 'glob')).toBeUndefined();
+});
+
 it('ends for a glob that would take a backtracking matcher for ever', () => {
   expect(snippetOf('a'.repeat(10_000), `${'*a'.repeat(40)}*b`, 'glob')).toBeUndefined();
 });

@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer';
-import { fromText } from '@shared/bytes';
 import type { SearchPattern } from '@shared/contract/search';
 import { errorText, Failure } from '../../base/failure';
 import { asBuffer } from '../../base/bytes/buffer';
+import { bytesOf, globRegex, literalsOf, singleWildcardsIn } from '../../base/search/glob';
 import {
   caselessNeedle,
   caselessSource,
@@ -22,22 +22,15 @@ export interface Finder {
   find(bytes: Uint8Array): Found | null;
 }
 
-/** The bytes of an escaped text. ESCAPE_INVALID. */
-export function bytesOf(text: string): Uint8Array {
-  const parsed = fromText(text);
-  if (!parsed.ok) throw new Failure('ESCAPE_INVALID', { position: parsed.at, found: parsed.found });
-  return parsed.bytes;
-}
-
 /** A glob takes its own length times that of the text. Characters. */
 const SHORT_GLOB = 40;
-/** Question marks are slower than letters: each takes about 10 ms for a key of 1.5 MB. */
+/** Question marks and sets are slower than letters: each takes about 10 ms for a key of 1.5 MB. */
 const FEW_MARKS = 4;
 
 /** Whether a pattern needs the thread and its time limit. */
 export function canBeSlow({ mode, text }: SearchPattern): boolean {
   if (mode !== 'glob') return mode === 'regex';
-  return text.length > SHORT_GLOB || text.split('?').length - 1 > FEW_MARKS;
+  return text.length > SHORT_GLOB || singleWildcardsIn(text) > FEW_MARKS;
 }
 
 /** Compiles a pattern. ESCAPE_INVALID, REGEX_INVALID. */
@@ -48,9 +41,8 @@ export function finderOf({ text, mode, matchCase }: SearchPattern): Finder {
   const whole = needleOf(bytesOf(text));
   if (mode === 'substring') return { needle: whole, find: (bytes) => whole.search(bytes)(0) };
 
-  const literal = (part: string) => sourceOf(bytesOf(part));
-  const shape = new RegExp(`^${mode === 'glob' ? globSource(text, literal) : literal(text)}`);
-  const longest = (mode === 'glob' ? text.split(/[*?]/) : [text]).reduce((a, b) =>
+  const shape = mode === 'glob' ? globRegex(text, matchCase) : new RegExp(`^${sourceOf(bytesOf(text))}`);
+  const longest = (mode === 'glob' ? literalsOf(text) : [text]).reduce((a, b) =>
     a.length > b.length ? a : b,
   );
   const needle = longest === '' ? null : needleOf(bytesOf(longest));
@@ -62,19 +54,6 @@ export function finderOf({ text, mode, matchCase }: SearchPattern): Finder {
         ? (needle?.search(bytes)(0) ?? { from: 0, to: 0 })
         : null,
   };
-}
-
-/** A byte with those that continue it in UTF-8. */
-const CHARACTER = '[^\\x80-\\xbf][\\x80-\\xbf]*(?![\\x80-\\xbf])';
-
-/** Each part between two stars is taken at its first place. A lookahead is never tried again, so stars do not multiply the time. */
-function globSource(glob: string, literal: (part: string) => string): string {
-  const [head = '', ...middle] = glob
-    .split(/\*+/)
-    .map((part) => part.split('?').map(literal).join(CHARACTER));
-  const tail = middle.pop();
-  const between = middle.map((part, at) => `(?=([^]*?${part}))\\${at + 1}`).join('');
-  return tail === undefined ? `${head}$` : `${head}${between}[^]*${tail}$`;
 }
 
 /** The flag `u` brings `\p{L}`, but refuses common habits such as `\-`. */

@@ -9,7 +9,8 @@ import { within } from '../../etcd/ranges';
 import type { LiveKeys } from '../index/live-keys';
 import { type Finding, inKeys } from './in-keys';
 import { inValues, readsValues, type ValueSource } from './in-values';
-import { bytesOf, finderOf } from './pattern';
+import { bytesOf } from '../../base/search/glob';
+import { finderOf } from './pattern';
 import type { Batch, BatchMatch } from './match-batch';
 import { countIn } from './walk';
 

@@ -22,6 +22,12 @@ const event = (modRevision: bigint) =>
 it.each<[Partial<Condition>, boolean]>([
   [{ key: '/*/a\\x2a' }, true],
   [{ key: '/pods/' }, false],
+  [{ key: '/pods/[a-c]?' }, true],
+  [{ key: '/pods/[!a]*' }, false],
+  [{ field: 'replicas', test: 'matches', operand: '1[01]' }, true],
+  [{ field: '$.replicas', test: 'is', operand: '10' }, true],
+  [{ field: "$['ports'][0].name", test: 'is', operand: 'http' }, true],
+  [{ field: '$replicas' }, false],
   [{ lease: 'ffffffffffffffff' }, true],
   [{ lease: 'any' }, true],
   [{ lease: 'none' }, false],

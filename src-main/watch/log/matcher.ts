@@ -4,9 +4,10 @@ import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-
 import { signedLeaseId } from '@shared/lease-id';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
+import { bytesOf } from '../../base/search/glob';
 import { fieldOf } from '../../base/search/json-field';
 import { caselessNeedle, exactNeedle } from '../../base/search/needle';
-import { bytesOf, containing, patternOf } from './pattern';
+import { containing, patternOf } from './pattern';
 
 export type Matcher = (entry: Entry) => boolean;
 

@@ -1,13 +1,5 @@
-import { fromText } from '@shared/bytes';
-import { Failure } from '../../base/failure';
+import { bytesOf, globRegex, singleWildcardsIn } from '../../base/search/glob';
 import { exactNeedle } from '../../base/search/needle';
-
-/** The bytes of an escaped text. ESCAPE_INVALID. */
-export function bytesOf(text: string): Buffer {
-  const parsed = fromText(text);
-  if (!parsed.ok) throw new Failure('ESCAPE_INVALID', { position: parsed.at, found: parsed.found });
-  return Buffer.from(parsed.bytes);
-}
 
 /** Tests whether keys or values contain these bytes, in linear time. */
 export function containing(sought: Uint8Array, needleOf = exactNeedle): (bytes: Buffer) => boolean {
@@ -16,10 +8,14 @@ export function containing(sought: Uint8Array, needleOf = exactNeedle): (bytes: 
 }
 
 /**
- * Tests whole keys or values against an escaped text in which `*` stands for any bytes (`\x2a` is a star). It searches
- * each part once and never goes back, so no pattern can hold up the engine as a regular expression could.
+ * Tests whole keys or values against a glob (see `globRegex`). With stars alone it takes linear time, however long the glob is:
+ * it searches each part once and never goes back.
  */
 export function patternOf(text: string): (bytes: Buffer) => boolean {
+  if (singleWildcardsIn(text) > 0) {
+    const regex = globRegex(text, true);
+    return (bytes) => regex.test(bytes.toString('latin1'));
+  }
   const [head = Buffer.alloc(0), ...middle] = text.split(/\*+/).map(bytesOf);
   const tail = middle.pop();
   if (!tail) return (bytes) => bytes.equals(head);

@@ -111,7 +111,7 @@ export default {
   condition: {
     key: 'Key pattern',
     keyHint: '/services/*/health',
-    keyText: 'Matches the whole key. * stands for any text.',
+    keyText: 'Matches the whole key. * stands for any text, ? for one character, [34] for 3 or 4.',
     field: 'JSON field',
     fieldHint: 'whole value',
     fieldText: 'A path such as spec.ports[0].name. Values above 1 MiB are not searched for fields.',

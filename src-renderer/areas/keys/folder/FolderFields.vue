@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Plus, X } from '@lucide/vue';
 import { MAX_FIELD, MAX_FIELDS } from '@shared/contract/contents';
+import { withoutRoot } from '@shared/values/field-path';
 import { computed, ref, useTemplateRef } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -11,7 +12,7 @@ import UiTextInput from '../../../ui/form/UiTextInput.vue';
 const fields = defineModel<readonly string[]>({ required: true });
 const input = useTemplateRef<{ readonly focus: () => void }>('input');
 const typed = ref('');
-const path = computed(() => typed.value.trim().replace(/^\.?/, '.'));
+const path = computed(() => withoutRoot(typed.value).replace(/^\.?/, '.'));
 const mistake = computed(() => {
   if (path.value.length > MAX_FIELD) return t('contents.fields.tooLong', { n: MAX_FIELD });
   return typed.value !== '' && fields.value.length >= MAX_FIELDS

@@ -14,3 +14,9 @@ it('a watch has its filter again after a reload', async () => {
   after.watchId = 'a';
   expect(after.applied).toMatchObject({ search: Uint8Array.of(0x78), condition: { key: '/app/*' } });
 });
+
+it('"Show only this key" escapes what a glob would read as wildcards', () => {
+  const filter = useWatchFilter(createPinia());
+  filter.showKey({ bytes: new TextEncoder().encode('a[0]?*'), size: 6 });
+  expect(filter.form.key).toBe('a\\x5b0]\\x3f\\x2a');
+});

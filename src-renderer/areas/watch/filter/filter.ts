@@ -93,7 +93,10 @@ export const useWatchFilter = defineStore('watch-filter', () => {
 
   /** Shows the changes of one key. A very long key is matched by its start. */
   function showKey(key: CutBytes): void {
-    const start = toText(key.bytes.subarray(0, PATTERN_BYTES)).replaceAll('*', '\\x2a');
+    const start = toText(key.bytes.subarray(0, PATTERN_BYTES)).replace(
+      /[*?[]/g,
+      (wildcard) => `\\x${wildcard.charCodeAt(0).toString(16)}`,
+    );
     form.value.key = key.size > PATTERN_BYTES ? `${start}*` : start;
   }
 

@@ -14,7 +14,7 @@ export default {
   examples: {
     substring: 'Text to find',
     prefix: 'The beginning',
-    glob: '/services/*/node-?',
+    glob: '/services/*/node-[34]',
     regex: 'node-\\d+',
   },
   matchCase: 'Match case',
