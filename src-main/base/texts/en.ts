@@ -13,6 +13,7 @@ const actions: Readonly<Record<FileAction, string>> = {
   'open-data-folder': 'open the data folder',
   'write-connections': 'write the connections in',
   'write-preferences': 'write the preferences in',
+  'write-watches': 'write the watches in',
   'write-bookmarks': 'write the bookmarks in',
   'write-jobs': 'write the jobs in',
   'write-schemas': 'write the schemas in',

@@ -87,6 +87,7 @@ export default {
     'open-data-folder': 'The system refused to open the data folder: {path}.',
     'write-connections': 'The system refused to write the connections: {path}.',
     'write-preferences': 'The system refused to write the preferences: {path}.',
+    'write-watches': 'The system refused to write the watches: {path}.',
     'write-bookmarks': 'The system refused to write the bookmarks: {path}.',
     'write-jobs': 'The system refused to write the jobs: {path}.',
     'write-schemas': 'The system refused to write the protobuf schemas: {path}.',

@@ -193,6 +193,7 @@ export const fileActions = v.picklist([
   'open-data-folder',
   'write-connections',
   'write-preferences',
+  'write-watches',
   'write-bookmarks',
   'write-jobs',
   'write-schemas',
