@@ -51,6 +51,10 @@ export default {
   instances: '{n} instance | {n} instances',
   services: '{instances} of {n} services',
   holds: { election: '{who} has led for {time}.', lock: '{who} has held the lock for {time}.' },
+  blocked: {
+    election: 'Nobody leads. The nested election {nested} blocks this one.',
+    lock: 'Nobody holds this lock. The nested lock {nested} blocks it.',
+  },
   overdue: '{who} led last, but has not renewed its term.',
   seemsOverdue: '{who} led last. Its term has ended, unless its clock is behind.',
   atLeast: 'at least {time}',
@@ -99,6 +103,7 @@ export default {
     rollBack: 'Roll back',
     rollBackUpTo: 'Roll back these changes up to revision {revision}',
     rollBackOf: 'Roll back revision {revision}',
+    changedSince: 'It cannot be rolled back, because {name} has changed since.',
     rollBackText: 'These keys change in one transaction.',
     overtaken: 'One of these keys has changed since you opened this. Cancel, and look at the changes again.',
     deleted: 'deleted',

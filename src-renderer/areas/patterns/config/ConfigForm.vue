@@ -58,11 +58,7 @@ const first = computed(() => {
 });
 /** Nothing is saved unseen: edits show whatever the filter says. */
 const shown = computed(() => names.value.filter((name) => first.value.has(name) || editor.draftOf(name)));
-const otherProblems = computed(() =>
-  editor.refusal?.kind === 'invalid'
-    ? editor.refusal.problems.filter(({ name }) => !shown.value.includes(name))
-    : [],
-);
+const otherProblems = computed(() => editor.problemsBeside(shown.value));
 
 /** A save that would break the JSON in these settings, while it waits for the user's answer. */
 const doubted = shallowRef<{ readonly names: string; readonly send: () => void } | null>(null);
@@ -175,8 +171,8 @@ const stages = computed(() =>
       <UiFailure v-if="editor.error" :error="editor.error" />
       <div v-else-if="editor.refusal" class="text-sm text-danger" role="alert">
         {{ t(`patterns.config.${editor.refusal.kind}`) }}
-        <p v-for="({ name, detail }, index) in otherProblems" :key="index">
-          {{ shortened(name) }} {{ detail }}
+        <p v-for="({ name, value, detail }, index) in otherProblems" :key="index">
+          {{ shortened(name) }} {{ value === undefined ? '' : `→ ${editor.briefly(value)}:` }} {{ detail }}
         </p>
       </div>
       <div v-if="editor.drafts.length > 0" class="flex flex-wrap gap-2">

@@ -165,3 +165,13 @@ it.each([CANARY, SCHEMA])('a new lease on %s is not shown as a new trial or sche
   const list = mount(ConfigHistory, { props: { editor, history: state.history } });
   expect(list.text()).toContain('its lease changed');
 });
+
+it('a change whose key has changed since keeps its button, and says why it cannot be rolled back', () => {
+  setActivePinia(createPinia());
+  const keys = [{ name: 'port', service: '', before: '1', after: '2' }];
+  const state = sampleSite([sampleEntry({ name: 'port', value: '3' })], [{ revision: '3', at: 0, keys }]);
+  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
+  const list = mount(ConfigHistory, { props: { editor, history: state.history } });
+  expect(list.get('button').attributes()).toHaveProperty('disabled');
+  expect(list.text()).toContain('It cannot be rolled back, because port has changed since.');
+});

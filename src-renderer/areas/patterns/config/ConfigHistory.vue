@@ -30,12 +30,16 @@ const changes = computed(() =>
     const keys = change.keys.filter(({ name }) => name !== CANARY);
     const isBeginning =
       change.at === null && keys.every(({ before }) => before === null) && !hadKeysBefore(change);
+    const hasRollBack = keys.length > 0 && !isBeginning;
+    const since = hasRollBack ? editor.changedSince({ ...change, keys }) : undefined;
     return {
       ...change,
       title: t(change.isSum ? 'patterns.history.rollBackUpTo' : 'patterns.history.rollBackOf', {
         revision: formatNumber(change.revision),
       }),
-      reversal: keys.length === 0 || isBeginning ? null : editor.reversalOf({ ...change, keys }),
+      reversal: hasRollBack ? editor.reversalOf({ ...change, keys }) : null,
+      disabledReason:
+        since && t('patterns.history.changedSince', { name: shortened(since.name || editor.prefix, 60) }),
       // A playground gives its own lease to a key that has none.
       mayLoseLease: !editor.prefix.startsWith(PLAYGROUND_PREFIX) && keys.some(({ lease }) => lease),
     };
@@ -50,7 +54,7 @@ const changes = computed(() =>
     :aria-label="t('patterns.history.title')"
   >
     <li
-      v-for="{ revision, at, isSum, keys, title, reversal, mayLoseLease } in changes"
+      v-for="{ revision, at, isSum, keys, title, reversal, disabledReason, mayLoseLease } in changes"
       :key="`${revision} ${at}`"
     >
       <p class="flex min-h-6 flex-wrap items-center gap-x-2 whitespace-nowrap">
@@ -66,7 +70,7 @@ const changes = computed(() =>
           v-if="reversal"
           size="sm"
           :icon="Undo2"
-          :disabled="editor.busy"
+          :disabled="editor.busy || disabledReason !== undefined"
           :aria-label="title"
           @click="asked = { title, edits: reversal }"
           >{{ t('patterns.history.rollBack') }}</UiButton
@@ -94,7 +98,8 @@ const changes = computed(() =>
       <p v-if="keys.length > MAX_KEYS" class="text-ink-muted">
         {{ t('patterns.history.more', { n: keys.length - MAX_KEYS }) }}
       </p>
-      <p v-if="reversal && mayLoseLease" class="text-xs text-ink-faint">
+      <p v-if="disabledReason" class="text-xs text-ink-faint">{{ disabledReason }}</p>
+      <p v-else-if="reversal && mayLoseLease" class="text-xs text-ink-faint">
         {{ t('patterns.history.leaseEnded') }}
       </p>
       <p v-if="at === null && revision === changes.at(-1)?.revision" class="pt-2 text-xs text-ink-faint">

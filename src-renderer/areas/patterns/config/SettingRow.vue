@@ -67,9 +67,7 @@ const options = computed(() => {
     }))
   );
 });
-const problems = computed(() =>
-  editor.refusal?.kind === 'invalid' ? editor.refusal.problems.filter((each) => each.name === name) : [],
-);
+const problems = computed(() => editor.problemsOf(name));
 const row = useTemplateRef<HTMLElement>('row');
 watch(problems, ({ length }) => length > 0 && row.value?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',

@@ -68,6 +68,9 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   });
   const { entries, noteSaved } = useEntries(state);
   const refusal = shallowRef<Exclude<ChangeResult, { kind: 'saved' }> | null>(null);
+  /** What the latest change would have written, unless it came from the form: a rollback, or the end of a trial. */
+  const besideForm = shallowRef<readonly Edit[] | null>(null);
+  const problems = computed(() => (refusal.value?.kind === 'invalid' ? refusal.value.problems : []));
   const { error, attempt, isClosed } = useAttempt({ write: { does: 'save', name: prefix } });
   const busy = computed(() => saves.has(id));
 
@@ -125,6 +128,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
         state();
       const names = drafts.value.filter((draft) => edits.includes(draft)).map(({ name }) => name);
       sentNames.set(id, names);
+      besideForm.value = names.length > 0 ? null : edits;
       const change = { connection, prefix, clusterId, edits: [...edits], canary };
       const result = await saves.run(id, (signal) => engine.patterns.change(change, { signal }));
       if (!result) return;
@@ -178,6 +182,14 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     hasSecrets,
     briefly,
     toggleSecrets: () => void (isMasked.value = !isMasked.value),
+    /** What the schema refused in a field of the form. A refused rollback says nothing of the values that the form shows. */
+    problemsOf: (name: string) =>
+      besideForm.value ? [] : problems.value.filter((each) => each.name === name),
+    /** The problems that none of the `fields` shows. `value` is the refused one, where the form does not have it. */
+    problemsBeside: (fields: readonly string[]) =>
+      problems.value
+        .filter(({ name }) => besideForm.value !== null || !fields.includes(name))
+        .map((each) => ({ ...each, value: besideForm.value?.find(({ name }) => name === each.name)?.value })),
     /** The value that the form shows. */
     shown: (name: string) => (draftOf(name) ?? { value: saved(name) }).value,
     /** Stays guarded by the revision that the first edit began with. */
@@ -192,10 +204,10 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
       return leaseOf(name) === undefined ? 'losesLease' : 'takesLease';
     },
     keepMine: ({ name, value }: Draft) => keep(editOf(name, value)),
-    /** The edits that undo a change; null once one of its keys has another value. */
+    /** The first key of a change that has another value by now. Such a change cannot be undone. */
+    changedSince: ({ keys }: SiteChange) => keys.find(({ name, after }) => saved(name) !== after),
+    /** The edits that undo a change. */
     reversalOf: ({ keys }: SiteChange) =>
-      keys.every(({ name, after }) => saved(name) === after)
-        ? keys.map(({ name, before, lease }) => ({ ...editOf(name, before), lease }))
-        : null,
+      keys.map(({ name, before, lease }) => ({ ...editOf(name, before), lease })),
   });
 }
