@@ -47,11 +47,10 @@ const texts: Readonly<Record<Id, (entry: SiteEntry) => string>> = {
   who: ({ who }) => who,
   metadata: ({ metadata }) => metadata,
   place: (entry) => {
-    const n = queue.value.indexOf(entry);
-    if (n < 0) return t('patterns.place.nested');
-    return n > 0
-      ? t('patterns.place.waits', { n })
-      : t(site.pattern === 'lock' ? 'patterns.place.lock' : 'patterns.place.election');
+    if (entry === queue.value.holder)
+      return t(site.pattern === 'lock' ? 'patterns.place.lock' : 'patterns.place.election');
+    const n = queue.value.waiting.indexOf(entry) + 1;
+    return n > 0 ? t('patterns.place.waits', { n }) : t('patterns.place.nested');
   },
   token: ({ createRevision }) => createRevision,
   left: ({ lease }) => (lease === null ? '' : leaseText(lease)),
@@ -90,7 +89,7 @@ const actions = useActions<SiteEntry>('patterns', [
     :menu-of="(entry) => actions.menu(entry)"
     @choose="(index) => openKey(list.peek(index))"
   >
-    <template #row="{ row, index, columns: wanted }">
+    <template #row="{ row, columns: wanted }">
       <div v-if="row" class="list-row h-full text-sm">
         <span
           v-for="id in wanted"
@@ -101,7 +100,7 @@ const actions = useActions<SiteEntry>('patterns', [
             'font-mono text-xs': id === 'address' || id === 'who' || id === 'key',
             'text-ink-muted': id === 'metadata' || id === 'since',
             'text-right': id === 'token',
-            'font-semibold text-leader': id === 'place' && index === 0,
+            'font-semibold text-leader': id === 'place' && row === queue.holder,
           }"
           :data-hint="id === 'metadata' || id === 'address' ? texts[id](row) : undefined"
         >

@@ -27,11 +27,12 @@ it('three instances that each leave once are not flapping', () => {
 });
 
 it.each([
-  [['1', 'shard/2'], 'Nobody is waiting'],
-  [['shard/1', '2', 'shard/3', 'other/4'], '2 are waiting'],
-])('a key of another lock does not wait in %j', (names, text) => {
-  const state = sampleSite(names.map((name) => sampleEntry({ name })));
-  expect(summaryOf({ pattern: 'lock', prefix: 'l/' }, state, 0)).toContain(text);
+  [['1', 'b/2'], '1 has held the lock for at least 0 s. Nobody is waiting.'],
+  [['b/1'], 'Nobody holds this lock. The nested lock /locks/a/b blocks it. Nobody is waiting.'],
+  [['b/1', '2', 'b/3', 'c/4'], 'Nobody holds this lock. The nested lock /locks/a/b blocks it. 1 is waiting.'],
+])('a key of a nested lock neither holds nor waits in %j', (names, text) => {
+  const state = sampleSite(names.map((name) => sampleEntry({ name, who: name })));
+  expect(summaryOf({ pattern: 'lock', prefix: '/locks/a/' }, state, 0)).toBe(text);
 });
 
 it('a term that has ended only by its holder’s clock is in doubt for as long as a term lasts', () => {

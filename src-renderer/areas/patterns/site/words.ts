@@ -30,6 +30,12 @@ export function summaryOf(site: Site, { entries, heldSince, listedAt }: SiteStat
     const n = new Set(entries.map(({ service }) => service)).size;
     return n === 1 ? instances : t('patterns.services', { instances, n });
   }
+  const { holder, waiting } = queueOf(entries);
+  const waits = t('patterns.waiting', {}, waiting.length);
+  if (!holder) {
+    const nested = site.prefix + first.name.slice(0, first.name.lastIndexOf('/'));
+    return inTurn([t(`patterns.blocked.${pattern}`, { nested }), waits]);
+  }
   const end = first.term && endOf(first.term, listedAt, now);
   if (end) return t(end === 'ended' ? 'patterns.overdue' : 'patterns.seemsOverdue', first);
   const left = Math.max(0, Math.round((now - (heldSince ?? listedAt)) / 1000));
@@ -38,7 +44,7 @@ export function summaryOf(site: Site, { entries, heldSince, listedAt }: SiteStat
     who: first.who,
     time: heldSince === null ? t('patterns.atLeast', { time }) : time,
   });
-  return isSingleKey(site) ? held : inTurn([held, t('patterns.waiting', {}, queueOf(entries).length - 1)]);
+  return isSingleKey(site) ? held : inTurn([held, waits]);
 }
 
 /** null while a term lasts. Only a whole term without a renewal shows that the holder's clock is not just behind. */
@@ -51,10 +57,17 @@ export function endOf(
   return now - listedAt < ttl * 1000 ? 'seemsEnded' : 'ended';
 }
 
-/** The first entry, and those that wait for it. A key in another folder belongs to another lock or election. */
-export function queueOf(entries: readonly SiteEntry[]): readonly SiteEntry[] {
-  const first = entries[0]?.name ?? '';
-  return entries.filter(({ name }) => first.startsWith(name.slice(0, name.lastIndexOf('/') + 1)));
+/**
+ * Who holds a lock or leads, and who waits. A key in a folder belongs to a nested lock or election, and is neither. While such a
+ * key is the oldest, nobody holds: etcd's clients wait for all older keys under their prefix.
+ */
+export function queueOf(entries: readonly SiteEntry[]): {
+  readonly holder: SiteEntry | null;
+  readonly waiting: readonly SiteEntry[];
+} {
+  const own = entries.filter(({ name }) => !name.includes('/'));
+  const holder = own.find((entry) => entry === entries[0]) ?? null;
+  return { holder, waiting: own.slice(holder ? 1 : 0) };
 }
 
 /**
