@@ -1,5 +1,6 @@
 import { createPinia, setActivePinia } from 'pinia';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { effectScope } from 'vue';
 import { useSites } from './sites';
 
 const { connection, find } = vi.hoisted(() => ({
@@ -45,18 +46,42 @@ it.each([
   expect(sites.known.found.map(({ prefix }) => prefix)).toEqual(prefixes);
 });
 
-it.each([
-  [10, 2],
-  [5000, 1],
-])('after a search of %i ms, a list that is shown again has searched %i times', async (tookMs, times) => {
+/** Shows the list after searches that took these times. Returns the list's scope. */
+async function showAfter(timesMs: readonly number[]) {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
   setActivePinia(createPinia());
   const sites = useSites();
-  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
   find.mockReset().mockResolvedValue({ sites: [], isWhole: true });
-  const searching = sites.search(connection);
-  clock.mockReturnValue(tookMs);
-  await searching;
-  clock.mockRestore();
-  sites.refresh(connection);
-  expect(find).toHaveBeenCalledTimes(times);
+  for (const tookMs of timesMs) {
+    const searching = sites.search(connection);
+    vi.advanceTimersByTime(tookMs);
+    await searching;
+  }
+  find.mockClear();
+  const list = effectScope();
+  list.run(() => sites.refresh(connection));
+  return list;
+}
+
+it.each([[[10]], [[5000]], [[10, 5000]], [[5000, 10]]])(
+  'after searches of %j ms, a list that is shown again searches at once',
+  async (timesMs) => {
+    await showAfter(timesMs);
+    expect(find).toHaveBeenCalledOnce();
+  },
+);
+
+it('after two slow searches, the next one follows when the cluster has rested', async () => {
+  await showAfter([5000, 5000]);
+  await vi.advanceTimersByTimeAsync(49_000);
+  expect(find).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(find).toHaveBeenCalledOnce();
+});
+
+it('a list that is closed during that rest does not search', async () => {
+  (await showAfter([5000, 5000])).stop();
+  await vi.advanceTimersByTimeAsync(50_000);
+  expect(find).not.toHaveBeenCalled();
 });

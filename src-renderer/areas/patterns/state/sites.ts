@@ -3,7 +3,7 @@ import { type FoundSite, type Site, site } from '@shared/contract/patterns';
 import { type Pattern, patternNames, PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
 import * as v from 'valibot';
-import { computed, shallowReactive } from 'vue';
+import { computed, onScopeDispose, shallowReactive } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import { useConnectionDialog } from '../../../connection/dialog';
@@ -31,13 +31,21 @@ interface Known {
   readonly opened: readonly Site[];
   readonly found: readonly FoundSite[];
   readonly search: 'none' | 'busy' | 'done' | 'partly' | 'cancelled' | 'failed';
-  /** When the last successful search began (ISO 8601), and how long it took. */
-  readonly searched: { readonly at: string; readonly tookMs: number } | null;
+  /** When the last successful search began (ISO 8601), how long it took, and when the next may begin unasked (`performance.now`). */
+  readonly searched: { readonly at: string; readonly tookMs: number; readonly restsUntil: number } | null;
   readonly error: unknown;
 }
 
-/** A longer search is repeated only on request. Milliseconds. */
+/** A search that takes less needs no rest. Milliseconds. */
 const CHEAP_MS = 1000;
+/** After slower ones, the cluster rests this many times as long. */
+const REST_FACTOR = 10;
+
+/** One slow search may be a hiccup, so the quicker of the last two counts. Milliseconds. */
+function restAfter(tookMs: number, beforeMs = 0): number {
+  const usualMs = Math.min(tookMs, beforeMs);
+  return usualMs < CHEAP_MS ? 0 : REST_FACTOR * usualMs;
+}
 
 const AT_FIRST: Known = {
   target: null,
@@ -82,9 +90,10 @@ export const useSites = defineStore('patterns.sites', () => {
         return;
       }
       const { sites, isWhole } = result;
+      const tookMs = performance.now() - began;
       update(to, {
         search: isWhole ? 'done' : 'partly',
-        searched: { at, tookMs: performance.now() - began },
+        searched: { at, tookMs, restsUntil: began + tookMs + restAfter(tookMs, of(to).searched?.tookMs) },
         found: sites.filter(({ prefix }) => !prefix.startsWith(PLAYGROUND_PREFIX)),
       });
     } catch (error) {
@@ -92,11 +101,16 @@ export const useSites = defineStore('patterns.sites', () => {
     }
   }
 
-  /** Call it when the list is shown. It searches, unless the user cancelled the last search or that took long. */
+  /** Call it in the setup of the list. It searches once the cluster has rested, unless the user cancelled the last search. */
   function refresh(to: ConnectionRef): void {
     const { search: state, searched } = of(to);
-    const isCheap = (searched?.tookMs ?? 0) < CHEAP_MS;
-    if (state === 'failed' || (state !== 'cancelled' && isCheap)) void search(to);
+    if (state === 'cancelled') return;
+    const restMs = (searched?.restsUntil ?? 0) - performance.now();
+    if (restMs <= 0) void search(to);
+    else {
+      const timer = setTimeout(() => void search(to), restMs);
+      onScopeDispose(() => clearTimeout(timer));
+    }
   }
 
   /** Forgets what was found and searches again when the connection leads to another cluster than before. */
