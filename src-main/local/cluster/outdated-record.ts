@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { peerUrlsIn } from '../data/identity';
-import { clientUrl, peerUrl, portIn } from '../process/plan';
+import { clientUrl, peerUrl } from '../process/plan';
 import { hasArgument } from '../process/process-entry';
 import { portsOf } from '../record/ports-of';
 import type { ClusterRecord } from '../record/record';
 import type { UnreadableRecord } from '../record/record-store';
+import { givenPeerPortIn } from './given-port';
 import { foldersIn, type OwnProcess } from './own-processes';
 
 /**
@@ -49,17 +50,21 @@ function isRecorded({ entry: { command }, identity }: OwnProcess, { nodes }: Clu
 function unlistedNodes({ nodes }: ClusterRecord, folder: string): string[] {
   return foldersIn(folder).filter(
     (name) =>
-      /^n\d+$/.test(name) && nodes.every((node) => node.name !== name) && peerPortIn(folder, name) !== null,
+      /^n\d+$/.test(name) &&
+      nodes.every((node) => node.name !== name) &&
+      peerUrlsIn(join(folder, name, 'data')).length > 0,
   );
 }
 
 /**
- * The nodes whose data names a peer port that the record does not know, if there are several: they would not reach each other.
+ * The nodes that Quorate moved to a peer port that the record does not know, if there are several: they would not reach each other.
  * A single one does no harm, because the others learn its port when it starts.
  */
 function movedNodes({ nodes }: ClusterRecord, folder: string): string[] {
   const known = nodes.flatMap((node) => [node.peerPort, node.movedFrom, ...(node.formerPeerPorts ?? [])]);
-  const moved = nodes.filter(({ name, peerPort }) => !known.includes(peerPortIn(folder, name) ?? peerPort));
+  const moved = nodes.filter(
+    ({ name, peerPort }) => !known.includes(givenPeerPortIn(join(folder, name, 'data')) ?? peerPort),
+  );
   return moved.length > 1 ? moved.map(({ name }) => name) : [];
 }
 
@@ -69,10 +74,4 @@ function restoredNodes({ nodes, aside }: ClusterRecord, folder: string): string[
   const has = (...path: string[]) => existsSync(join(folder, ...path));
   const restored = nodes.filter(({ name }) => has(name, `data-${aside}`) && has(name, 'data', 'member'));
   return restored.length > 1 ? restored.map(({ name }) => name) : [];
-}
-
-/** The peer port that a node's data names; null when it names none. */
-function peerPortIn(folder: string, node: string): number | null {
-  const [url = ''] = peerUrlsIn(join(folder, node, 'data'));
-  return portIn(url);
 }

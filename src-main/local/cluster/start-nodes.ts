@@ -13,6 +13,7 @@ import type { ClusterRecord, ListensAt } from '../record/record';
 import { databaseOf, minorIn } from '../data/stored-versions';
 import { eraseBlankLog, missingData } from '../data/missing-data';
 import { refuseDataOfOthers, refuseMixedData, refuseTwin } from './foreign-data';
+import { givenPeerPortIn } from './given-port';
 import { joinedCluster } from './lost-data';
 import { portTaken, refuseHeldData, refuseRunningCopy } from './refusals';
 
@@ -61,6 +62,7 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
     nodes.map(async (node) => {
       try {
         await checkNode(node, options);
+        noteUntoldMove(node);
         if (node.record.joins && isNew(node)) {
           // If the app ends once the members list it, only the record can say that it is to get a vote.
           await options.save();
@@ -124,6 +126,12 @@ async function checkNode(node: LocalNode, { all, record, reserved, table }: Star
   refuseMixedData(node, all);
   const taken = reserved && (await portTaken(node, reserved));
   if (taken) throw taken;
+}
+
+/** A record or data from a backup can be from before a move. The members must then be told the record's port. */
+function noteUntoldMove({ record, dataFolder, notes }: LocalNode): void {
+  const given = givenPeerPortIn(dataFolder) ?? record.peerPort;
+  if (given !== record.peerPort) notes.change({ movedFrom: record.movedFrom ?? given });
 }
 
 function launchOf(record: ClusterRecord, node: LocalNode, start: Pick<NodeStart, 'joins' | 'alone'>) {

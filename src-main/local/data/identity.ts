@@ -1,26 +1,30 @@
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { readBolt } from './bolt';
 import { databaseOf } from './stored-versions';
 import { idIn } from './wal';
+
+const urls = v.nullish(v.array(v.string()), []);
+const storedMember = v.object({ peerURLs: urls, clientURLs: urls });
 
 /**
  * The peer URLs of the member whose data is in that folder, as it knows them itself. Empty when the data does not
  * contain them yet, is missing, or cannot be read. No process may have the folder open.
  */
 export function peerUrlsIn(dataFolder: string): readonly string[] {
+  return urlsIn(dataFolder).peerURLs;
+}
+
+/** The peer and client URLs of that member; see `peerUrlsIn`. */
+export function urlsIn(dataFolder: string): v.InferOutput<typeof storedMember> {
   try {
     const id = idIn(logOf(dataFolder), 'member');
     const member = id === null ? null : readBolt(databaseOf(dataFolder), 'members', id);
-    return member ? urlsOf(member) : [];
+    return v.parse(storedMember, JSON.parse(member?.toString() ?? '{}'));
   } catch {
     // etcd says what is wrong with damaged data when it starts.
-    return [];
+    return { peerURLs: [], clientURLs: [] };
   }
-}
-
-function urlsOf(member: Buffer): string[] {
-  const { peerURLs } = JSON.parse(member.toString()) as { readonly peerURLs?: unknown };
-  return Array.isArray(peerURLs) ? peerURLs.map(String) : [];
 }
 
 /** The ID of the cluster whose data is in that folder, in hex; null when the data is missing or cannot be read. */

@@ -16,11 +16,11 @@ import type { MemberCalls } from './member-calls';
 import type { MembershipContext } from './context';
 import { saveCommit } from './save-index';
 
-/** Moves nodes to other ports, and keeps their addresses in the member list up to date. */
+/** Moves nodes to other ports, and tells the members. The peer URL of a node that did not move is the user's to change. */
 export class Moves {
   readonly #cluster: MembershipContext;
   readonly #members: MemberCalls;
-  /** The processes whose ports the members know. */
+  /** The processes whose new ports the members were told, or are being told. */
   readonly #placed = new WeakSet<NodeProcess>();
 
   constructor(cluster: MembershipContext, members: MemberCalls) {
@@ -77,12 +77,10 @@ export class Moves {
     return isLearner && !peerUrls.includes(url) && forgetsLearners(this.#cluster.etcdVersion());
   }
 
-  /** Tells the members where a node listens, once for each of its processes. */
+  /** Tells the members where a node that moved listens, once for each of its processes. */
   look(node: LocalNode, process: NodeProcess): void {
-    const { record, serves } = node;
     // A node that moved may know only old ports of the others. It then serves only after they have learned its new one.
-    const isDue = record.movedFrom !== undefined || (serves && !record.joins);
-    if (isDue && !this.#placed.has(process)) void this.#place(node, process);
+    if (node.record.movedFrom !== undefined && !this.#placed.has(process)) void this.#place(node, process);
   }
 
   /** Call this after a promotion: the member list may still have the learner's old port. */
@@ -131,19 +129,17 @@ export class Moves {
         const member = memberOf(node, await memberList(channel));
         if (member && this.mustRejoin(member, url)) return false;
         if (member) await this.tellPort(channel, member, url);
-        if (node.record.movedFrom !== undefined) await saveCommit(channel);
+        await saveCommit(channel);
         return true;
       });
       if (!isTold) {
         this.#cluster.log.warn('a learner keeps its old port until it is replaced', { node: node.name });
         return;
       }
-      if (node.record.movedFrom !== undefined) retireCopies(this.#cluster.nodes);
+      retireCopies(this.#cluster.nodes);
       if (peerUrl(node.record) === url) node.notes.notePlaced();
     } catch (error) {
-      const waitsForUser =
-        isFailure(error) && error.code === 'MEMBERS_NEED_USER' && node.record.movedFrom !== undefined;
-      if (waitsForUser || (isFailure(error) && this.#members.mayPass(error, node)))
+      if (isFailure(error) && (error.code === 'MEMBERS_NEED_USER' || this.#members.mayPass(error, node)))
         this.#placed.delete(process);
       else
         this.#cluster.log.warn('the members were not told a port', {

@@ -21,3 +21,8 @@ it('a member at the port of a removed node belongs to it only until another etcd
   expect(nodeOf(member('', 10, 11), nodes)).toBe('n3');
   expect(nodeOf(member('n3', 10, 11), nodes)).toBeNull();
 });
+
+it('a node that moves is found by its old client port when its peer URL was changed by hand', () => {
+  const moved = { ...record, clientPort: 30, peerPort: 31, movedFrom: 11 };
+  expect(memberOf({ record: moved }, [member('n3', 10, 99)])).toBeDefined();
+});

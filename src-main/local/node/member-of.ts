@@ -12,8 +12,11 @@ export function memberOf(
     members.find(({ peerUrls }) => peerUrls.includes(peerUrl({ ...record, peerPort })));
   const known = at(record.peerPort) ?? at(record.movedFrom ?? record.peerPort);
   if (known || record.joins) return known;
+  // After `etcdctl member update`, only the client port tells. A node that moved may still be listed with its old one.
+  const ports = [record.clientPort, ...(record.movedFrom === undefined ? [] : [record.movedFrom - 1])];
+  const urls = ports.map((clientPort) => clientUrl({ ...record, clientPort }));
   return members.find(
-    ({ name, clientUrls }) => name === record.name && clientUrls.includes(clientUrl(record)),
+    ({ name, clientUrls }) => name === record.name && clientUrls.some((url) => urls.includes(url)),
   );
 }
 

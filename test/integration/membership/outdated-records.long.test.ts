@@ -16,6 +16,7 @@ import {
   startedCluster,
 } from '../../support/local-clusters';
 import { forTest } from '../../support/for-test';
+import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
 describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
@@ -67,6 +68,24 @@ describe.each(etcdFolders().slice(-1))('the record of a cluster', (etcd) => {
     await last.start(id);
     await allNodes(last, id, 'up');
     expect(await fixture.etcdctl(clusterOf(last, id), 'get', 'kept', '--print-value-only')).toBe('value\n');
+  });
+
+  it('fits nodes whose peer URLs were all changed with etcdctl', async () => {
+    const first = await fixture.open();
+    const id = await startedCluster(first, plan(2));
+    const listed = await until('the members are listed', () => first.observer(id).state.value.list);
+    const urls: string[] = [];
+    for (const { memberId, node } of listed) {
+      const proxy = await forTest(TcpProxy.open(nodeOf(first, id, node ?? '').peerPort));
+      await fixture.etcdctl(clusterOf(first, id), 'member', 'update', memberId, `--peer-urls=${proxy.url}`);
+      urls.push(proxy.url);
+    }
+    await fixture.close();
+    const second = await fixture.open();
+    await second.start(id);
+    await allNodes(second, id, 'up');
+    const members = await fixture.etcdctl(clusterOf(second, id), 'member', 'list');
+    expect(urls.filter((url) => members.includes(url))).toHaveLength(2);
   });
 
   /** A single node that runs while no app does. */
