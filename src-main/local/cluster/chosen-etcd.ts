@@ -5,6 +5,7 @@ import { Failure } from '../../base/failure';
 import { databaseOf, storedVersions, hasUnsavedMembers, minorIn } from '../data/stored-versions';
 import type { LocalNode } from '../node/node';
 import type { ClusterRecord } from '../record/record';
+import { refuseOwnFlags } from '../record/tuning';
 import { refuseFor, servedVersion, withData, withEtcd, withOther, writtenBy } from './data-version';
 import { asChosen, ownEtcd } from './own-etcd';
 import type { ClusterContext } from './context';
@@ -56,9 +57,13 @@ export class ChosenEtcd {
     return asChosen(await ownEtcd(record().etcd, resolve), record().etcd.version);
   }
 
-  /** As `find`, and throws ETCD_DOWNGRADE, ETCD_STEPWISE, ETCD_UPDATE_TOO_EARLY or ETCD_UPDATE_UNFINISHED when that etcd cannot read the data. */
+  /**
+   * As `find`, and throws ETCD_DOWNGRADE, ETCD_STEPWISE, ETCD_UPDATE_TOO_EARLY or ETCD_UPDATE_UNFINISHED when that etcd cannot read the
+   * data. Throws FLAG_REFUSED when it must not start with the cluster's flags.
+   */
   async usable(): Promise<ClusterRecord['etcd']> {
     const { record, resolve } = this.#cluster;
+    refuseOwnFlags(record().tuning);
     const etcd = await ownEtcd(record().etcd, resolve);
     // These reasons come first, because confirming the etcd would not help.
     this.#refuse(etcd.version);

@@ -6,6 +6,7 @@ import type { LocalNode } from '../node/node';
 import { refuseWithoutLearners } from '../record/learners';
 import type { ClusterRecord } from '../record/record';
 import type { Saver } from '../record/saver';
+import { refuseOwnFlags } from '../record/tuning';
 import type { ChosenEtcd } from './chosen-etcd';
 import type { ClusterWatch } from './cluster-watch';
 import type { KeepRunning } from './keep-running';
@@ -57,11 +58,12 @@ export class Runner {
 
   /**
    * Checks that the nodes could start again after a stop, beginning with `first`. Throws ETCD_GONE, ETCD_UNUSABLE,
-   * LEARNER_LIMIT_TOO_LOW, NODE_DATA_IN_USE, and NODE_PORT_TAKEN, which `first` then shows.
+   * FLAG_REFUSED, LEARNER_LIMIT_TOO_LOW, NODE_DATA_IN_USE, and NODE_PORT_TAKEN, which `first` then shows.
    */
   async refuseUnstartable(first: LocalNode): Promise<void> {
     const { etcd, links, nodes, record, saver } = this.#cluster;
     if (nodes.length > 1) refuseWithoutLearners(record());
+    refuseOwnFlags(record().tuning);
     await etcd.find();
     await refuseHeldData(nodes, this.#around.table);
     if (first.lives) return;

@@ -1,5 +1,5 @@
 import { statfsSync } from 'node:fs';
-import type { NodeState } from '@shared/contract/nodes';
+import type { NodeState, Trouble } from '@shared/contract/nodes';
 import { runLines } from './log-file';
 import type { ProcessEnd } from '../process/node-process';
 import type { NodeFate } from '../record/record';
@@ -104,4 +104,10 @@ function diskIsFull(folder: string): boolean {
 /** Whether a node ended because its member was removed. */
 export function saysRemoved(fate: NodeFate): boolean {
   return fate.kind === 'exited' && fate.reason.trouble === 'removed-from-cluster';
+}
+
+/** The trouble that ended a node. A flag that Quorate refuses counts as one that etcd refuses. */
+export function troubleOfEnd(ended: Ended): Trouble | undefined {
+  if (ended.kind === 'failed' && ended.failure.code === 'FLAG_REFUSED') return 'flag-unknown';
+  return ended.kind === 'exited' ? ended.reason?.trouble : undefined;
 }

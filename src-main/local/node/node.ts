@@ -7,7 +7,7 @@ import { DataPresence, isDeleted } from './data-presence';
 import { type Health, nextHealth, type Seen } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
-import { fateOf, type Intent, saysRemoved } from './node-fate';
+import { fateOf, type Intent, saysRemoved, troubleOfEnd } from './node-fate';
 import { NodeNotes } from './node-notes';
 import { endProcess } from '../process/end-process';
 import type { ProcessEnd } from '../process/node-process';
@@ -212,8 +212,7 @@ export class LocalNode {
   /** If it ended with one of these troubles, it counts as stopped, because the cause may be gone. */
   forgetTrouble(...troubles: readonly Reason['trouble'][]): void {
     const { ended } = this.notes;
-    if (this.lives || ended.kind !== 'exited' || !troubles.some((each) => each === ended.reason?.trouble))
-      return;
+    if (this.lives || !troubles.some((each) => each === troubleOfEnd(ended))) return;
     this.notes.noteFate({ kind: 'stopped' });
     this.notes.tell();
   }

@@ -70,6 +70,12 @@ describe('a record', () => {
     expect(recordFormat.parse(text)).toMatchObject({ kind: 'read' });
   });
 
+  it.each(['--force-new-cluster', '--data-dir=/x', 'x'])('with the refused flag %s is read', (flag) => {
+    const extraFlags = [flag];
+    const text = changed({ tuning: { ...defaultTuning, extraFlags }, before: { etcd, extraFlags } });
+    expect(recordFormat.parse(text)).toMatchObject({ kind: 'read', content: { tuning: { extraFlags } } });
+  });
+
   it('that a newer app wrote is told as that, with what it is and what is known', async () => {
     const newer = { kind: 'newer', version: 99, known: recordFormat.version };
     expect(recordFormat.parse(await sample('cluster-v99.json'))).toEqual(newer);
@@ -87,8 +93,6 @@ describe('a record', () => {
     [changed({ etcd: { ...etcd, version: `3.6.14+${'x'.repeat(60_000)}` } }), 'etcd.version'],
     [changed({ etcd: { ...etcd, version: '99999999999999999999.6.1' } }), 'etcd.version'],
     [changed({ dataVersion: 'none' }), 'dataVersion'],
-    [changed({ tuning: { ...defaultTuning, extraFlags: ['--data-dir=/x'] } }), 'tuning.extraFlags.0'],
-    [changed({ tuning: { ...defaultTuning, extraFlags: ['--pre-vote', 'x'] } }), 'tuning.extraFlags.1'],
     [
       changed({ tuning: { ...defaultTuning, extraFlags: [`--a=${'x'.repeat(9999)}`] } }),
       'tuning.extraFlags.0',
@@ -104,7 +108,6 @@ describe('a record', () => {
       changed({ tuning: { ...defaultTuning, autoCompaction: { mode: 'revision', retention: '1h' } } }),
       'tuning.autoCompaction.retention',
     ],
-    [changed({ before: { etcd, extraFlags: ['--wal-dir=/x'] } }), 'before.extraFlags.0'],
     [changed({ nodes: nodes(10) }), 'nodes'],
     [changed({ nodes: nodes(500) }), 'nodes'],
     [changed({ nodes: [node('n1', 2379), node('n1', 2381)] }), 'nodes.1.name'],

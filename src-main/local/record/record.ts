@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { clusterTuning, extraFlag, MAX_FLAGS, MAX_NAME_LENGTH, MAX_NODES } from '@shared/contract/local';
+import { clusterTuning, MAX_NAME_LENGTH, MAX_NODES } from '@shared/contract/local';
 import { exit, trouble } from '@shared/contract/nodes';
 import { isVersion, isVersionOrMinor } from '@shared/etcd/versions';
 import { FileFormat } from '../../base/files/file-format';
-import { flagRefusal, tuningRefusal } from './tuning';
+import { tuningRefusal } from './tuning';
 
 /** ISO 8601. */
 const at = v.pipe(v.string(), v.isoTimestamp());
@@ -119,19 +119,11 @@ const nodeRecords = v.pipe(
 );
 
 const version = v.pipe(v.string(), v.check(isVersion));
-/** Flags that would be taken on create, too. */
-const extraFlags = v.pipe(
-  v.array(
-    v.pipe(
-      extraFlag,
-      v.check((flag) => flagRefusal(flag) === null),
-    ),
-  ),
-  v.maxLength(MAX_FLAGS),
-);
-/** What would be taken on create. */
+/** Any flags are read: the start refuses those that it must, and the user can then remove them. */
+const { extraFlags } = clusterTuning.entries;
+/** What etcd would take. */
 const tuning = v.pipe(
-  v.object({ ...clusterTuning.entries, extraFlags }),
+  clusterTuning,
   v.rawCheck(({ dataset, addIssue }) => {
     const refusal = dataset.typed ? tuningRefusal(dataset.value) : null;
     if (!refusal) return;
@@ -172,6 +164,8 @@ const clusterRecord = v.object({
   etcdChangedAt: v.optional(v.pipe(v.string(), v.isoTimestamp())),
   tuning,
   keepRunning: v.boolean(),
+  /** The drill that made it, until the user renames it or keeps it running. `isOver` is set when the next app finds it. */
+  drill: v.optional(v.object({ title: v.string(), isOver: v.boolean() })),
   /**
    * While the cluster is brought back: since when the data of its nodes lies aside, in `data-ASIDE`. The next start of the app puts it
    * back. Missing otherwise.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultTuning } from '@shared/contract/local';
-import { checkTuning, tuningRefusal } from './tuning';
+import { checkTuning, refuseOwnFlags } from './tuning';
 
 describe('a tuning is refused', () => {
   const withFlag = (flag: string) => ({ ...defaultTuning, extraFlags: [flag] });
@@ -26,7 +26,7 @@ describe('a tuning is refused', () => {
     ['--listen-metrics-urls=http://127.0.0.1:2381', 'one-port'],
   ])('with %s in a new cluster, but not in a saved one', (flag, reason) => {
     expect(() => checkTuning(withFlag(flag), 3)).toThrow(expect.objectContaining({ data: { flag, reason } }));
-    expect(tuningRefusal(withFlag(flag))).toBeNull();
+    expect(() => refuseOwnFlags(withFlag(flag))).not.toThrow();
   });
 
   it.each(['', 'name', '--', '---name=x', '--=x', 'etcd --name=x', ' --pre-vote', '--Name=x'])(

@@ -1,4 +1,3 @@
-import type { FailureData } from '@shared/contract/base/failures';
 import type { ClusterTuning } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 
@@ -44,7 +43,8 @@ const HEARTBEATS_IN_ELECTION = 5;
 export function checkTuning(tuning: ClusterTuning, size = 1): void {
   const refusal = tuningRefusal(tuning);
   if (refusal) throw refusal.failure;
-  // Only new clusters are checked for these, because a saved one that has them must stay readable.
+  refuseOwnFlags(tuning);
+  // Only new settings are checked for these, because a saved cluster that has them can still start.
   for (const flag of tuning.extraFlags) {
     if (/^--?log-level=(warn|error|d?panic|fatal)$/i.test(flag))
       throw new Failure('FLAG_REFUSED', { flag, reason: 'hides-raft' });
@@ -70,9 +70,9 @@ export interface TuningRefusal {
   readonly failure: Failure;
 }
 
-/** The first setting that no cluster may have; null when there is none. */
+/** The first setting that etcd refuses, apart from the extra flags; null when there is none. */
 export function tuningRefusal(tuning: ClusterTuning): TuningRefusal | null {
-  const { heartbeatMs, electionMs, autoCompaction, extraFlags } = tuning;
+  const { heartbeatMs, electionMs, autoCompaction } = tuning;
   const minimumMs = HEARTBEATS_IN_ELECTION * heartbeatMs;
   if (electionMs < minimumMs) {
     const failure = new Failure('ELECTION_TIMEOUT_TOO_SHORT', { heartbeatMs, electionMs, minimumMs });
@@ -83,19 +83,16 @@ export function tuningRefusal(tuning: ClusterTuning): TuningRefusal | null {
     const field = ['tuning', ...path].join('.');
     return { path, failure: new Failure('BAD_INPUT', { field, reason: { kind: 'revisions-with-unit' } }) };
   }
-  for (const [index, flag] of extraFlags.entries()) {
-    const reason = flagRefusal(flag);
-    if (reason !== null)
-      return { path: ['extraFlags', String(index)], failure: new Failure('FLAG_REFUSED', { flag, reason }) };
-  }
   return null;
 }
 
-/** Why the app does not give that flag to etcd; null when it does. */
-export function flagRefusal(flag: string): FailureData<'FLAG_REFUSED'>['reason'] | null {
-  const name = flagName(flag);
-  if (name === null) return 'not-a-flag';
-  return OWN_FLAGS.has(name) ? 'set-by-app' : null;
+/** Throws FLAG_REFUSED for an extra flag that no node is started with. An older Quorate may have saved one. */
+export function refuseOwnFlags({ extraFlags }: ClusterTuning): void {
+  for (const flag of extraFlags) {
+    const name = flagName(flag);
+    if (name === null) throw new Failure('FLAG_REFUSED', { flag, reason: 'not-a-flag' });
+    if (OWN_FLAGS.has(name)) throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });
+  }
 }
 
 /**

@@ -7,6 +7,7 @@ const OF_SETUP: ReadonlySet<Trouble | FailureCode | undefined> = new Set<Trouble
   'port-taken',
   'binary-missing',
   'binary-too-old',
+  'FLAG_REFUSED',
   'NODE_PORT_TAKEN',
   'CLUSTER_COPY_RUNS',
   'ETCD_GONE',
