@@ -76,13 +76,13 @@ export class LocalClusters implements Disposable {
 
   /**
    * Creates a cluster and starts it; returns its ID once its processes are spawned. If no node could be started,
-   * throws the failure and leaves nothing behind; if some could, the others are shown as failed.
+   * throws the failure and leaves nothing behind; if some could, the others are shown as failed. `drill` is the title of the drill that it is for.
    */
-  async create(input: CreateCluster): Promise<string> {
+  async create(input: CreateCluster, drill?: string): Promise<string> {
     this.#registry.refuseWhenClosing();
     checkTuning(input.tuning, input.size);
     const etcd = await this.#registry.resolve(input.etcdPath);
-    const cluster = await this.#registry.oneByOne(() => this.#registry.make(input, etcd));
+    const cluster = await this.#registry.oneByOne(() => this.#registry.make(input, etcd, drill));
     const failures = await cluster.startNew();
     const [failure] = failures;
     if (failure && failures.length === cluster.nodes.length) {
@@ -121,7 +121,7 @@ export class LocalClusters implements Disposable {
   async rename(id: string, name: string): Promise<void> {
     const cluster = this.#cluster(id);
     this.#registry.takenNames(id).refuse(name);
-    await cluster.change({ name });
+    await cluster.change({ name, drill: undefined });
   }
 
   /** Creates a cluster of the same shape without the data; see `create`. */

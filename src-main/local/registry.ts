@@ -138,10 +138,13 @@ export class Registry {
   }
 
   /** Saves a new cluster, but does not start it. Call this inside `oneByOne`. Throws CANCELLED, NAME_TAKEN, and as `newCluster`. */
-  async make(input: CreateCluster, etcd: ClusterRecord['etcd']): Promise<LocalCluster> {
+  async make(input: CreateCluster, etcd: ClusterRecord['etcd'], drill?: string): Promise<LocalCluster> {
     this.refuseWhenClosing();
     this.takenNames().refuse(input.name);
-    const record = await newCluster(input, etcd, this.#reserved());
+    const record: ClusterRecord = {
+      ...(await newCluster(input, etcd, this.#reserved())),
+      drill: drill === undefined ? undefined : { title: drill, isOver: false },
+    };
     try {
       await this.#store.write(record);
     } catch (error) {
@@ -231,7 +234,8 @@ export class Registry {
       const isTaken = new TakenNames(this.#clusters.values()).has(record.name);
       const all = new TakenNames([...this.#clusters.values(), ...this.#unreadable, ...usable]);
       const name = isTaken ? all.numbered(record.name, 2) : record.name;
-      this.#add({ ...record, name }).adopt(processes);
+      const drill = record.drill && { ...record.drill, isOver: true };
+      this.#add({ ...record, name, drill }).adopt(processes);
     }
     const living = [...this.#clusters.values()].filter(({ nodes }) => nodes.some(({ lives }) => lives));
     const answers = Promise.all(living.map(({ watch }) => watch.observer.refresh()));

@@ -67,6 +67,8 @@ export const cluster = v.object({
   tuning: clusterTuning,
   /** Whether its nodes keep running when the app closes. */
   keepRunning: v.boolean(),
+  /** The title of the drill that made it, if the app was killed before it could delete it. */
+  leftByDrill: v.optional(v.string()),
   folder: v.string(),
   /** Whether its folder was removed or renamed while the app ran. */
   isFolderGone: v.optional(v.boolean()),

@@ -364,7 +364,7 @@ export class LocalCluster implements Disposable {
    * one after the other, as long as all of them serve; the rest follows at its next start. Throws as `restartNode`.
    */
   async setKeepRunning(keepRunning: boolean): Promise<void> {
-    await this.change({ keepRunning });
+    await this.change({ keepRunning, drill: undefined });
     await this.links.heal(null);
     await this.#keepRunning.relink();
   }

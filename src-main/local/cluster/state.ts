@@ -12,7 +12,7 @@ interface Known extends Pick<
 
 /** A cluster as the windows see it. */
 export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cluster {
-  const { id, name, createdAt, etcd, tuning, keepRunning, before } = record;
+  const { id, name, createdAt, etcd, tuning, keepRunning, before, drill } = record;
   // An etcd that was replaced at its path is no longer there to go back to.
   const canGoBack =
     before && before.etcd.path !== etcd.path && updateOf(written, before.etcd.version).kind !== 'older';
@@ -27,6 +27,7 @@ export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cl
     etcdBefore: canGoBack ? { version: before.etcd.version, path: before.etcd.path } : null,
     tuning,
     keepRunning,
+    leftByDrill: drill?.isOver ? drill.title : undefined,
     ...known,
   };
 }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import EtcdChanged from './EtcdChanged.vue';
 import StillLinked from './faults/StillLinked.vue';
+import LeftByDrill from './LeftByDrill.vue';
 import LosingData from './node/LosingData.vue';
 import OpenToPages from './faults/OpenToPages.vue';
 import RecoveryUndone from './recovery/RecoveryUndone.vue';
@@ -16,4 +17,5 @@ import UnreadableClusters from './UnreadableClusters.vue';
   <EtcdChanged />
   <OpenToPages />
   <StillLinked />
+  <LeftByDrill />
 </template>

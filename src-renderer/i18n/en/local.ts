@@ -50,6 +50,11 @@ export default {
     text: 'One node still has the open peer port that “Keep running” needed. A restart closes it; while another node is down, that can interrupt writes. | {n} nodes still have the open peer ports that “Keep running” needed. A restart closes them; while another node is down, that can interrupt writes.',
   },
 
+  leftByDrill: {
+    title: '{name} is left over from the drill “{drill}”',
+    text: 'Quorate ended before it could delete this cluster. Delete it, or rename it to keep it.',
+  },
+
   stillLinked: {
     title: 'The links of {nodes} still go through Quorate',
     text: 'If Quorate crashes, the other nodes lose this node. Closing Quorate restarts it with direct links, even if it is paused. If it cannot start then, it stays down. You can restart it now; while another node is down, that can interrupt writes. | If Quorate crashes, these nodes lose each other. Closing Quorate restarts them with direct links, paused ones too. One that cannot start then stays down. You can restart them now; while another node is down, that can interrupt writes.',
