@@ -23,6 +23,7 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
   };
   const router = {
     list: os.list.handler(async ({ signal }) => serveLive(await library.list(), signal)),
+    reload: os.reload.handler(async () => (await library.list()).value),
     read: os.read.handler(({ input }) => readDrill(input.yaml)),
     save: os.save.handler(async ({ input }) => ({
       id: await library.save(input.id, input.before, input.yaml),
@@ -36,6 +37,7 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
       publish();
     }),
     next: os.next.handler(({ input }) => drill?.next(input.after)),
+    turnPage: os.turnPage.handler(({ input }) => drill?.turnPage(input.by)),
     close: os.close.handler(() => (closing ??= close().finally(() => (closing = null)))),
     report: os.report.handler(({ input }) => drill?.report(input.format) ?? null),
   };

@@ -5,6 +5,7 @@ import {
   type DrillNote,
   type DrillOrder,
   type DrillRun,
+  latestPage,
   type ReportFormat,
   throwawayCluster,
 } from '@shared/contract/drills';
@@ -65,6 +66,7 @@ export class Drill implements Disposable {
       cluster: null,
       steps: order.script.steps.map(({ title, say }) => ({ title, say, notes: [] })),
       step: 0,
+      page: 0,
       awaits: null,
       phase: { kind: 'preparing' },
     });
@@ -82,6 +84,12 @@ export class Drill implements Disposable {
   /** Goes on after that step. Two windows that ask at once take one step. */
   next(after: number): void {
     if (after === this.#state.value.step) this.#goOn();
+  }
+
+  /** See `drills.turnPage` in the contract. */
+  turnPage(by: -1 | 1): void {
+    const run = this.#state.value;
+    this.#tell({ page: Math.max(0, Math.min(run.page + by, latestPage(run))) });
   }
 
   /** Null until it has ended. */
@@ -171,7 +179,7 @@ export class Drill implements Disposable {
       extraFlags: preVote === undefined ? [] : [`--pre-vote=${String(preVote)}`],
     };
     const { name } = await clusters.suggest(size, slugOf(script.title));
-    const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null });
+    const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null }, script.title);
     const connection: ConnectionRef = { kind: 'local', cluster: id };
     const subject = new DrillCluster(
       id,
@@ -253,6 +261,8 @@ export class Drill implements Disposable {
   }
 
   #tell(change: Partial<DrillRun>): void {
-    this.#state.value = { ...this.#state.value, ...change };
+    const run = { ...this.#state.value, ...change };
+    const hasGoneOn = latestPage(run) !== latestPage(this.#state.value);
+    this.#state.value = hasGoneOn ? { ...run, page: latestPage(run) } : run;
   }
 }

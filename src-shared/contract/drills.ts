@@ -101,7 +101,9 @@ const drillRun = v.object({
   steps: v.array(v.object({ title: v.string(), say: v.string(), notes: v.array(note) })),
   /** The index of the latest step that has begun. */
   step: count,
-  /** What that step expects and has not seen yet. */
+  /** The page that the presenter and the audience see: `latestPage`, or the index of an earlier step. */
+  page: count,
+  /** What the latest step expects and has not seen yet. */
   awaits: v.nullable(expectation),
   phase: v.variant('kind', [
     v.object({ kind: v.picklist(['preparing', 'acting', 'waiting', 'checking']) }),
@@ -111,6 +113,11 @@ const drillRun = v.object({
   ]),
 });
 export type DrillRun = v.InferOutput<typeof drillRun>;
+
+/** Each step has a page, and the page after the last step that was taken is the result. */
+export function latestPage({ step, phase }: DrillRun): number {
+  return step + Number(['checking', 'ended', 'failed'].includes(phase.kind));
+}
 
 export const reportFormats = ['md', 'json', 'html'] as const;
 export type ReportFormat = (typeof reportFormats)[number];
@@ -129,6 +136,8 @@ export type DrillOrder = v.InferOutput<typeof order>;
 export const drills = {
   /** The built-in drills, then the user's own. */
   list: live(v.object({}), v.array(listed)),
+  /** Reads the user's files again, and returns what `list` has then. */
+  reload: procedure.output(v.array(listed)),
   read: procedure.input(v.object({ yaml })).output(reading),
   /** Saves a copy instead when the drill is built in, or no longer has the text `before`. */
   save: procedure
@@ -141,6 +150,8 @@ export const drills = {
   start: procedure.input(order).output(v.void()),
   /** Goes on after that step, if the drill waits there. */
   next: procedure.input(v.object({ after: count })).output(v.void()),
+  /** Shows the page before or after the present one, up to `latestPage`. It takes no step and undoes none. */
+  turnPage: procedure.input(v.object({ by: v.picklist([-1, 1]) })).output(v.void()),
   /** Ends the drill, and deletes its `throwawayCluster`. */
   close: procedure.output(v.void()),
   /** The report as the text of a file; null until the drill has ended. */

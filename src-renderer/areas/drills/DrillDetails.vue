@@ -21,6 +21,7 @@ import UiSelect from '../../ui/form/UiSelect.vue';
 import { showToast } from '../../ui/overlays/toast';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiCodeEditor from '../../ui/UiCodeEditor.vue';
+import UiFailure from '../../ui/UiFailure.vue';
 import { copyAnnounced } from '../../words/announce';
 import { wordsAfter } from './completion';
 import DrillSteps from './DrillSteps.vue';
@@ -81,15 +82,24 @@ watch(scripted, (nodes) => (size.value = String(nodes)));
 const etcds = useEtcdOptions();
 const etcdPath = ref<string | null>(null);
 
-function start(isStepwise: boolean): void {
-  if (script.value)
-    void drills.start({
-      script: script.value,
-      nodes: Number(size.value),
-      etcdPath: etcdPath.value,
-      isStepwise,
-    });
+/** The text to run. Another program may have changed or deleted the file since it was listed; the list then shows that. */
+async function latestYaml(): Promise<string | undefined> {
+  const { id, path } = drill;
+  if (draft.value || !path) return yaml.value;
+  const found = (await engine.drills.reload()).find((each) => each.id === id);
+  if (!found) showToast({ tone: 'warn', title: t('drills.gone', { file: id }) });
+  return found?.yaml;
 }
+
+const start = (isStepwise: boolean) =>
+  run('read drill', async () => {
+    const [shownNodes, chosenNodes] = [scripted.value, Number(size.value)];
+    const text = await latestYaml();
+    const latest = text === undefined ? null : (await read(text))?.script;
+    if (!latest) return;
+    const nodes = latest.nodes === shownNodes ? chosenNodes : latest.nodes;
+    await drills.start({ script: latest, nodes, etcdPath: etcdPath.value, isStepwise });
+  });
 
 const save = () =>
   run('save drill', async () => {
@@ -120,7 +130,8 @@ const remove = (id: string) =>
       <h2 class="text-xl font-semibold">{{ script?.title ?? drill.title }}</h2>
       <p class="min-h-5 text-ink-muted">{{ script?.about }}</p>
     </header>
-    <NoEtcd v-if="toolchain.ready === false" />
+    <UiFailure v-if="drill.failure" :error="drill.failure" />
+    <NoEtcd v-else-if="toolchain.ready === false" />
     <div v-else class="flex flex-wrap items-center gap-2">
       <UiButton variant="primary" :icon="Presentation" :disabled="!script" @click="start(true)">{{
         t('drills.present')
@@ -154,17 +165,19 @@ const remove = (id: string) =>
         <UiIconButton :icon="Trash2" :label="t('drills.delete')" @click="isDeleting = true" />
       </template>
     </div>
-    <div v-if="tab === 'yaml'" class="min-h-40 flex-1">
-      <UiCodeEditor v-model="yaml" :label="t('drills.editor')" :assistant="assistant" />
-    </div>
-    <DrillSteps v-else-if="script" :steps="script.steps" />
-    <p class="text-sm" :class="reading?.problems[0] ? 'text-danger' : 'text-ink-muted'" role="status">
-      {{
-        reading?.problems[0]
-          ? problemText(reading.problems[0])
-          : t(tab === 'yaml' ? 'drills.editorHint' : 'drills.ownHint')
-      }}
-    </p>
+    <template v-if="!drill.failure">
+      <div v-if="tab === 'yaml'" class="min-h-40 flex-1">
+        <UiCodeEditor v-model="yaml" :label="t('drills.editor')" :assistant="assistant" />
+      </div>
+      <DrillSteps v-else-if="script" :steps="script.steps" />
+      <p class="text-sm" :class="reading?.problems[0] ? 'text-danger' : 'text-ink-muted'" role="status">
+        {{
+          reading?.problems[0]
+            ? problemText(reading.problems[0])
+            : t(tab === 'yaml' ? 'drills.editorHint' : 'drills.ownHint')
+        }}
+      </p>
+    </template>
     <UiConfirm
       v-model:open="isDeleting"
       :title="t('drills.deleteTitle', drill)"

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ArrowLeft, ArrowRight, ListChecks } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { summaryOf } from '@shared/contract/drills';
-import { computed, onScopeDispose, ref, watch, watchEffect } from 'vue';
+import { latestPage, summaryOf } from '@shared/contract/drills';
+import { computed, onScopeDispose, watchEffect } from 'vue';
 import { registerCommands } from '../../actions/commands';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
@@ -21,18 +21,13 @@ const run = computed(() =>
 );
 const phase = computed(() => run.value?.phase ?? { kind: 'preparing' as const });
 
-/** The page after the last step that was taken is the result. */
-const latest = computed(
-  () => (run.value?.step ?? 0) + Number(['checking', 'ended', 'failed'].includes(phase.value.kind)),
-);
-const page = ref(0);
-watch(latest, (now) => (page.value = now), { immediate: true });
+const page = computed(() => run.value?.page ?? 0);
 const step = computed(() =>
   run.value && phase.value.kind !== 'preparing' && page.value <= run.value.step
     ? run.value.steps[page.value]
     : undefined,
 );
-const isLookingBack = computed(() => page.value < latest.value);
+const isLookingBack = computed(() => run.value !== null && page.value < latestPage(run.value));
 const isOver = computed(() => !isLookingBack.value && ['ended', 'failed'].includes(phase.value.kind));
 const nextText = computed(() =>
   isLookingBack.value
@@ -44,10 +39,10 @@ watchEffect(() => (isScripted.value = run.value !== null && phase.value.kind !==
 onScopeDispose(() => (isScripted.value = false));
 
 function next(): void {
-  if (isLookingBack.value) page.value++;
+  if (isLookingBack.value) void drills.turnPage(1);
   else if (phase.value.kind === 'waiting') void drills.next();
 }
-const back = () => (page.value = Math.max(0, page.value - 1));
+const back = () => void drills.turnPage(-1);
 
 // A presenter's remote control sends PageDown and PageUp.
 registerCommands(() =>
@@ -60,7 +55,11 @@ registerCommands(() =>
       run: next,
     },
     { id: 'drills.back', title: t('drills.back'), shortcut: 'ArrowLeft', otherShortcut: 'PageUp', run: back },
-  ].map((command) => ({ ...command, group: t('drills.title'), enabled: () => run.value !== null })),
+  ].map((command) => ({
+    ...command,
+    group: t('drills.title'),
+    enabled: () => run.value !== null && !isAudience,
+  })),
 );
 </script>
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, onScopeDispose } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
@@ -11,6 +11,10 @@ import { useDrills } from './store';
 /** The drills to choose from, or the one that runs. */
 const drills = useDrills();
 const { state } = useLive((signal) => engine.drills.list({}, { signal }));
+// The user may come back from editing a file. A lost engine has its own notice.
+const reload = () => void engine.drills.reload().catch(() => undefined);
+window.addEventListener('focus', reload);
+onScopeDispose(() => window.removeEventListener('focus', reload));
 /** An edit outlives its file, which another window may delete. */
 const all = computed(() => {
   const listed = state.value ?? [];

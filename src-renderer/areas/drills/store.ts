@@ -8,6 +8,7 @@ import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
 import { download } from '../../ui/files';
 import { askBeforeLeaving } from '../../ui/form/unsaved';
+import { announceFailure } from '../../words/announce';
 
 /** An edit that is not saved, and the text that it began with. */
 interface Draft {
@@ -58,6 +59,7 @@ export const useDrills = defineStore('drills', () => {
       );
     },
     next: () => act('next step', () => engine.drills.next({ after: run.value?.step ?? 0 })),
+    turnPage: (by: -1 | 1) => engine.drills.turnPage({ by }).catch(announceFailure),
     close: () => act('close drill', () => engine.drills.close()),
     isClosing: computed(() => busy('close drill')),
     saveReport: (format: ReportFormat) =>

@@ -4,7 +4,9 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { clientOver, pageSocket, session } from '../../contract/transports';
 import { TestHome } from '../../support/app/home';
 import { ServedApp } from '../../support/app/served-app';
+import { untilNext } from '../../support/drill-screens';
 import { button } from '../../support/screens';
+import { openArea } from '../../support/views/area';
 import { ClusterView } from '../../support/views/cluster-view';
 
 let home: TestHome;
@@ -76,4 +78,20 @@ it('the audience sees what is presented, also in the presenter’s own browser',
   expect(await audience.getByRole('button').count()).toBe(0);
   await button(page, 'End presentation').click();
   await audience.getByText('Waiting for the presenter').waitFor();
+});
+
+it('the audience follows a drill back to an earlier step, and forward again', async () => {
+  const { page } = app;
+  const audience = await page.context().newPage();
+  await audience.goto(await audienceUrl());
+  await openArea(page, 'Drills');
+  await button(page, 'Present step by step').click();
+  await untilNext(page, 'Kill the leader');
+  await button(page, 'Next: Kill the leader').click();
+  const seesStep = (name: RegExp) => audience.getByRole('heading', { name }).waitFor();
+  await seesStep(/^2\/\d Kill the leader/);
+  await button(page, 'Previous step').click();
+  await seesStep(/^1\/\d .*An earlier step/);
+  await button(page, 'Forward').click();
+  await seesStep(/^2\/\d Kill the leader/);
 });
