@@ -1,6 +1,4 @@
-import { randomUUID } from 'node:crypto';
-import { blindSpot, type WatchRow } from '@shared/contract/watch';
-import { Failure } from '../base/failure';
+import type { WatchRow } from '@shared/contract/watch';
 import type { HostCapabilities } from '../base/host/capabilities';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/etcdctl/recorder';
@@ -12,10 +10,11 @@ import { EventView } from './log/event-view';
 import { eventOf } from './log/rows';
 import { createFile } from './readers/new-file';
 import { summaries } from './readers/summary';
+import { SavedWatches } from './saved-watches';
 import { sessionSource } from './session-feed';
 import { Watches } from './watches';
 
-export function watchRouter(os: Implementer['watch'], watches: Watches, host: Needs['host']) {
+export function watchRouter(os: Implementer['watch'], watches: Watches) {
   const views = new ListViews<WatchRow>();
   return {
     state: os.state.handler(({ input, signal }) => serveLive(watches.state(input.connection), signal)),
@@ -24,6 +23,7 @@ export function watchRouter(os: Implementer['watch'], watches: Watches, host: Ne
     })),
     stop: os.stop.handler(({ input }) => watches.stop(input.watch)),
     pause: os.pause.handler(({ input }) => watches.get(input.watch).pause(input.paused)),
+    retry: os.retry.handler(({ input }) => watches.get(input.watch).retry()),
     clear: os.clear.handler(({ input }) => watches.get(input.watch).clear()),
     log: {
       open: os.log.open.handler(({ input, signal }) =>
@@ -47,33 +47,30 @@ export function watchRouter(os: Implementer['watch'], watches: Watches, host: Ne
     stopFile: os.stopFile.handler(({ input }) => watches.get(input.watch).files.stop(input.purpose)),
     dismissFile: os.dismissFile.handler(({ input }) => watches.get(input.watch).files.dismiss(input.purpose)),
     alerts: os.alerts.handler(({ signal }) => serveLive(watches.alerts(), signal)),
-    setAlert: os.setAlert.handler(({ input: { watch, alert, rule } }) => {
-      // Setting a command amounts to shell access.
-      if (rule.command !== '' && !host.terminal) throw new Failure('TERMINAL_OFF', {});
-      const { info, alerts } = watches.get(watch);
-      const spot = blindSpot(rule, info.options);
-      if (spot) throw new Failure('ALERT_BLIND', { spot });
-      alerts.set(alert ?? randomUUID(), rule);
-    }),
-    removeAlert: os.removeAlert.handler(({ input }) => watches.get(input.watch).alerts.remove(input.alert)),
+    setAlert: os.setAlert.handler(({ input }) => watches.setAlert(input.watch, input.alert, input.rule)),
+    removeAlert: os.removeAlert.handler(({ input }) => watches.removeAlert(input.watch, input.alert)),
   };
 }
 
 interface Needs {
-  readonly connections: Pick<Connections, 'client'>;
+  readonly connections: Pick<Connections, 'client' | 'has'>;
+  readonly dataFolder: string;
   readonly commands: Recorder;
   readonly host: Pick<HostCapabilities, 'terminal'>;
   readonly log: Log;
 }
 
 /** Registers the area of each connection's live watches. */
-export function watchArea({ connections, commands, host, log }: Needs, os: Implementer['watch']) {
+export function watchArea({ connections, commands, dataFolder, host, log }: Needs, os: Implementer['watch']) {
   const watches = new Watches({
     source: (ref) => sessionSource(connections.client(ref), log),
     recorder: commands,
+    saved: new SavedWatches(dataFolder, log),
+    runsCommands: host.terminal,
   });
+  watches.restore((connection) => connections.has(connection));
   return {
-    router: watchRouter(os, watches, host),
+    router: watchRouter(os, watches),
     retain: (isThere) => watches.retain(isThere),
     dispose: () => watches.dispose(),
   } satisfies Area<unknown>;

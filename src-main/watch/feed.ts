@@ -36,7 +36,10 @@ export interface Feed extends Disposable {
   rest(): void;
 }
 
-/** Opens a feed of `range` from `revision` on, until it is disposed of; no call follows after that. */
+/**
+ * Opens a feed of `range` from `revision` on, until it is disposed of; no call follows after that. With 0 it begins at the present,
+ * whenever a member first serves it.
+ */
 export type OpenFeed = (
   range: KeyRange,
   revision: bigint,

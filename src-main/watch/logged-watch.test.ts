@@ -250,3 +250,16 @@ describe('a logged watch', () => {
     expect(lines(watch)).toEqual(['started']);
   });
 });
+
+it('a retry opens a refused watch again at its next revision, and leaves a live one alone', async () => {
+  const feed = playedFeed();
+  const watch = watchOf(feed);
+  feed.listener.following('a', 5n);
+  watch.retry();
+  feed.cover(7n);
+  feed.listener.failed({ code: 'PASSWORD_MISSING', data: { user: 'ann' } });
+  watch.retry();
+  expect(feed.opened).toEqual([5n, 8n]);
+  expect(watch.info.phase.kind).toBe('resuming');
+  await watch.dispose();
+});

@@ -1,11 +1,14 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import { budgets, defaultOptions } from '@shared/contract/watch';
 import type { WatchInfo, WatchMarker, WatchOptions, WatchPhase, WatchRange } from '@shared/contract/watch';
+import { isFailure } from '../base/failure';
 import { type Disposable, DisposableStore, toDisposable } from '../base/lifecycle';
+import { refusalBackoffMs } from '../base/scheduling/backoff';
 import type { Event } from '../etcd/gen/mvcc_pb';
 import { EventLog, type EventLogBounds } from './log/event-log';
 import type { Feed, FeedListener, OpenFeed } from './feed';
 import { Rate } from './log/rate';
+import type { SharedBudget } from './log/shared-budget';
 import { keyRangeOf } from './range';
 import { Alerts } from './readers/alerts';
 import { LogFiles } from './readers/log-files';
@@ -14,14 +17,18 @@ import { ThrottledNotifier } from './throttled-notifier';
 export interface LoggedWatchOptions {
   readonly id: string;
   readonly range: WatchRange;
-  /** The first revision to log. */
-  readonly from: bigint;
+  /** The first revision to log; null for a watch from before a restart, which begins when a member first serves it. */
+  readonly from: bigint | null;
+  /** A failure that it throws counts as a refusal. */
   readonly open: OpenFeed;
   readonly options?: WatchOptions;
   /** The first entry of the log. */
   readonly marker?: WatchMarker | undefined;
   /** Replaces the budget of the options. */
   readonly bounds?: EventLogBounds | undefined;
+  readonly shared?: SharedBudget;
+  /** Whether its alerts may run their commands; true by default. */
+  readonly runsCommands?: boolean | undefined;
   /** Milliseconds since 1970. */
   readonly now?: () => number;
   /** A time that only goes on, whatever becomes of the time of day, in milliseconds. */
@@ -59,6 +66,7 @@ export class LoggedWatch implements Disposable {
   #lostAt: number;
   /** The same by the steady clock. */
   #lostTick: number;
+  #from: bigint | null;
   #started = false;
   #gap: WatchInfo['gap'] = null;
   #droppedAtClear = 0;
@@ -68,6 +76,7 @@ export class LoggedWatch implements Disposable {
   /** Resumed but not confirmed yet: the server may still report that the next revisions are compacted. */
   #resumed: { at: number; revision: string; endpoint: string; afterMs: number } | null = null;
   #confirming: NodeJS.Timeout | undefined;
+  #reopening: NodeJS.Timeout | undefined;
   /** Whether nothing was missed since the loss. */
   #complete = true;
   /** The last revision that may lack deletions. Each resume at it lacks them too. */
@@ -78,7 +87,7 @@ export class LoggedWatch implements Disposable {
   constructor(options: LoggedWatchOptions) {
     this.id = options.id;
     this.#chosen = options.options ?? defaultOptions;
-    this.log = new EventLog(options.bounds ?? budgets[this.#chosen.budget]);
+    this.log = this.#store.add(new EventLog(options.bounds ?? budgets[this.#chosen.budget], options.shared));
     if (options.marker) this.log.mark(options.marker, Date.now());
     this.#options = options;
     this.#now = options.now ?? Date.now;
@@ -86,7 +95,8 @@ export class LoggedWatch implements Disposable {
     this.#steady = options.steady ?? (() => performance.now());
     [this.#lostAt, this.#lostTick] = [this.#startedAt, this.#steady()];
     this.#phase = { kind: 'resuming', since: iso(this.#startedAt), failure: null };
-    this.#covered = options.from - 1n;
+    this.#from = options.from;
+    this.#covered = (options.from ?? 1n) - 1n;
     this.taken = new Promise((resolve) => (this.#settle = resolve));
     this.rate = new Rate(this.#steady);
     const figures = this.#store.add(new ThrottledNotifier(options.changed, () => !this.rate.rests));
@@ -103,7 +113,7 @@ export class LoggedWatch implements Disposable {
         if (this.files.failed.length > 0) alerted.changed();
       }),
     );
-    this.alerts = this.#store.add(new Alerts(this, withReaders(alerted)));
+    this.alerts = this.#store.add(new Alerts(this, withReaders(alerted), options.runsCommands));
     this.#store.add(this.log.onChange(figures.changed));
     // The first event does not wait for the next tick: a window closes a watch without events unasked.
     const first = this.log.onChange(() => {
@@ -122,7 +132,7 @@ export class LoggedWatch implements Disposable {
       id: this.id,
       range: this.#options.range,
       options: this.#chosen,
-      from: this.#options.from.toString(),
+      from: this.#from?.toString() ?? null,
       startedAt: iso(this.#startedAt),
       phase: this.#phase,
       revision: this.#revision.toString(),
@@ -148,6 +158,11 @@ export class LoggedWatch implements Disposable {
     this.log.pause(paused);
     this.#goOn();
     this.#options.changed();
+  }
+
+  /** Tries a refused watch again at once; does nothing to any other. */
+  retry(): void {
+    if (this.#phase.kind === 'failed') this.#reopen();
   }
 
   /** Removes what the log shows. */
@@ -177,8 +192,16 @@ export class LoggedWatch implements Disposable {
 
   /** Follows from the first revision that it does not have yet. */
   #follow(): void {
-    const range = keyRangeOf(this.#options.range);
-    this.#feed = this.#options.open(range, this.#covered + 1n, this.#listener(), this.#chosen);
+    const { range, open } = this.#options;
+    const next = this.#from === null ? 0n : this.#covered + 1n;
+    try {
+      this.#feed = open(keyRangeOf(range), next, this.#listener(), this.#chosen);
+    } catch (error) {
+      if (!isFailure(error)) throw error;
+      // Without a feed, as when a certificate's file is missing, nothing else tries again.
+      if (this.failure?.code !== error.code) this.#failed(error.value);
+      this.#reopening = setTimeout(() => this.#follow(), refusalBackoffMs(0));
+    }
   }
 
   #listener(): FeedListener {
@@ -210,14 +233,16 @@ export class LoggedWatch implements Disposable {
         const kind = told.kind === 'earlier' ? 'other-history' : told.kind;
         this.#mark({ kind, last: told.from.toString(), revision: told.to.toString() });
       },
-      failed: (failure) => {
-        if (this.#phase.kind === 'live') this.#noteLoss();
-        this.#resumed = null;
-        this.#mark({ kind: 'ended', failure });
-        this.#set({ kind: 'failed', failure });
-        this.#settle(failure);
-      },
+      failed: (failure) => this.#failed(failure),
     };
+  }
+
+  #failed(failure: FailureValue): void {
+    if (this.#phase.kind === 'live') this.#noteLoss();
+    this.#resumed = null;
+    this.#mark({ kind: 'ended', failure });
+    this.#set({ kind: 'failed', failure });
+    this.#settle(failure);
   }
 
   #following(endpoint: string, from: bigint): void {
@@ -229,7 +254,8 @@ export class LoggedWatch implements Disposable {
       this.#confirming = setTimeout(() => this.#confirmResumed(), CONFIRM_MS);
     } else {
       this.#started = true;
-      this.#mark({ kind: 'started', revision, endpoint });
+      this.#mark({ kind: this.#from === null ? 'restored' : 'started', revision, endpoint });
+      this.#from ??= from;
     }
     this.#set({ kind: 'live', endpoint });
     this.#settle(null);
@@ -272,7 +298,10 @@ export class LoggedWatch implements Disposable {
 
   /** Fetches what was left at etcd, once nothing holds it back. */
   #goOn(): void {
-    if (this.#phase.kind !== 'held' || this.#mustWait || this.#store.disposed) return;
+    if (this.#phase.kind === 'held' && !this.#mustWait && !this.#store.disposed) this.#reopen();
+  }
+
+  #reopen(): void {
     void this.#close();
     this.#lost(null);
     this.#follow();
@@ -296,6 +325,7 @@ export class LoggedWatch implements Disposable {
   }
 
   #close(): void | Promise<void> {
+    clearTimeout(this.#reopening);
     this.#covered = this.#revision;
     const feed = this.#feed;
     this.#feed = null;

@@ -1,9 +1,11 @@
+import { create } from '@bufbuild/protobuf';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MAX_WATCHES, type WatchRange } from '@shared/contract/watch';
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../base/failure';
 import type { RecordedAction } from '../base/etcdctl/recorder';
+import { EventSchema } from '../etcd/gen/mvcc_pb';
 import type { OpenFeed } from './feed';
 import { Watches } from './watches';
 
@@ -134,6 +136,17 @@ describe('the watches of the engine', () => {
     expect(open()).toBe(MAX_WATCHES + 1);
     await watches.dispose();
     expect(open()).toBe(0);
+  });
+
+  it('share one budget, whatever their connection', async () => {
+    const { watches } = testWatches();
+    const { log } = watches.get(await watches.start(one, prefix, null));
+    log.pause(true);
+    log.add([create(EventSchema, { kv: { value: Buffer.alloc(16 * 2 ** 20) } })], 0);
+    expect(log.waitsLong).toBe(false);
+    for (let count = 0; count < MAX_WATCHES; count++) await watches.start(other, prefix, null);
+    expect(log.waitsLong).toBe(true);
+    await watches.dispose();
   });
 
   it('are noted as the etcdctl command that shows the same', async () => {

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import {
+  blindSpot,
   defaultOptions,
   type FailedFile,
   MAX_WATCHES,
@@ -9,7 +10,7 @@ import {
   type WatchRange,
 } from '@shared/contract/watch';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { AlertInfo } from '@shared/contract/watch-rules';
+import type { AlertInfo, AlertRule } from '@shared/contract/watch-rules';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
@@ -17,14 +18,20 @@ import { type Live, pause } from '../base/live';
 import { type Recorder, recorded } from '../base/etcdctl/recorder';
 import { watchCommand } from './etcdctl';
 import type { WatchSource } from './feed';
-import { LoggedWatch } from './logged-watch';
+import { SharedBudget } from './log/shared-budget';
+import { LoggedWatch, type LoggedWatchOptions } from './logged-watch';
 import { keyRangeOf } from './range';
+import type { SavedWatches } from './saved-watches';
 import { type Start, startSince } from './since';
 
 export interface WatchesOptions {
   /** NOT_FOUND when the connection does not exist. */
   readonly source: (connection: ConnectionRef) => WatchSource;
   readonly recorder: Recorder;
+  /** Without it, watches end with the engine. */
+  readonly saved?: SavedWatches;
+  /** False where the host offers no shell. An alert that was saved with a command then fires without it. */
+  readonly runsCommands?: boolean;
 }
 
 /** A watch that no member has accepted within this time, in milliseconds, is shown anyway and keeps trying. */
@@ -39,6 +46,7 @@ interface Held {
 export class Watches implements Disposable {
   readonly #options: WatchesOptions;
   readonly #held = new Map<string, Held>();
+  readonly #budget = new SharedBudget();
   readonly #listeners = new Listeners();
   readonly #alertListeners = new Listeners();
 
@@ -46,9 +54,21 @@ export class Watches implements Disposable {
     this.#options = options;
   }
 
+  /** Opens the saved watches of these connections. Each begins at the present, as soon as its cluster answers. */
+  restore(isThere: (connection: ConnectionRef) => boolean): void {
+    for (const { id, connection, range, options, alerts } of this.#options.saved?.of(isThere) ?? []) {
+      const watch = this.#open(connection, { id, range, options, from: null });
+      for (const alert of alerts) watch.alerts.set(alert.id, alert.rule);
+      this.#held.set(id, { connection, watch });
+    }
+  }
+
   /** The state of a connection's watches, oldest first. */
   state(connection: ConnectionRef): Live<WatchesState> {
-    const value = () => ({ watches: this.#of(connection).map(({ watch }) => watch.info) });
+    const value = () => ({
+      watches: this.#of(connection).map(({ watch }) => watch.info),
+      problem: this.#options.saved?.problem,
+    });
     return {
       get value() {
         return value();
@@ -103,11 +123,32 @@ export class Watches implements Disposable {
     return held.watch;
   }
 
-  /** Stops a watch and discards its log; does nothing when it is gone. */
+  /** Adds an alert (`alert` null) or changes one. For errors see the contract. */
+  setAlert(id: string, alert: string | null, rule: AlertRule): void {
+    const { info, alerts } = this.get(id);
+    const known = alerts.infos.find((each) => each.id === alert);
+    // Setting a command amounts to shell access.
+    const isNewCommand = rule.command !== '' && rule.command !== known?.rule.command;
+    if (isNewCommand && this.#options.runsCommands === false) throw new Failure('TERMINAL_OFF', {});
+    const spot = blindSpot(rule, info.options);
+    if (spot) throw new Failure('ALERT_BLIND', { spot });
+    alerts.set(alert ?? randomUUID(), rule);
+    this.#save(id);
+  }
+
+  /** Removes an alert, and returns when its command has ended. */
+  async removeAlert(id: string, alert: string): Promise<void> {
+    const removing = this.get(id).alerts.remove(alert);
+    this.#save(id);
+    await removing;
+  }
+
+  /** Stops a watch for good and discards its log; does nothing when it is gone. */
   async stop(id: string): Promise<void> {
     const held = this.#held.get(id);
     if (!held) return;
     this.#held.delete(id);
+    this.#options.saved?.remove(id);
     this.#changed();
     this.#alertListeners.emit();
     await held.watch.dispose();
@@ -119,9 +160,12 @@ export class Watches implements Disposable {
     await Promise.all(gone.map(([id]) => this.stop(id)));
   }
 
+  /** Ends all watches. They stay saved. */
   async dispose(): Promise<void> {
-    await Promise.all([...this.#held.keys()].map((id) => this.stop(id)));
+    const held = [...this.#held.values()];
+    this.#held.clear();
     this.#listeners.clear();
+    await Promise.all(held.map(({ watch }) => watch.dispose()));
   }
 
   async #start(
@@ -141,16 +185,7 @@ export class Watches implements Disposable {
     const first = await source.beginning(keyRangeOf(range), asked, signal);
     limit();
     const id = randomUUID();
-    const watch = new LoggedWatch({
-      id,
-      range,
-      from: first,
-      marker,
-      options,
-      open: source.open,
-      changed: () => this.#changed(),
-      alerted: () => this.#alertListeners.emit(),
-    });
+    const watch = this.#open(connection, { id, range, from: first, marker, options });
     const refused = await Promise.race([watch.taken, pause(TAKEN_WITHIN_MS, signal)]);
     if (refused || signal?.aborted) {
       await watch.dispose();
@@ -164,8 +199,31 @@ export class Watches implements Disposable {
       throw error;
     }
     this.#held.set(id, { connection, watch });
-    this.#changed();
+    this.#save(id);
     return id;
+  }
+
+  #open(
+    connection: ConnectionRef,
+    wanted: Pick<LoggedWatchOptions, 'id' | 'range' | 'from' | 'marker' | 'options'>,
+  ): LoggedWatch {
+    return new LoggedWatch({
+      ...wanted,
+      open: (...args) => this.#options.source(connection).open(...args),
+      shared: this.#budget,
+      runsCommands: this.#options.runsCommands,
+      changed: () => this.#changed(),
+      alerted: () => this.#alertListeners.emit(),
+    });
+  }
+
+  #save(id: string): void {
+    const held = this.#held.get(id);
+    if (!held) return;
+    const { range, options } = held.watch.info;
+    const alerts = held.watch.alerts.infos.map((alert) => ({ id: alert.id, rule: alert.rule }));
+    this.#options.saved?.put({ id, connection: held.connection, range, options, alerts });
+    this.#changed();
   }
 
   #of(connection: ConnectionRef): readonly Held[] {

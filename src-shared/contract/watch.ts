@@ -26,7 +26,7 @@ export type WatchRange = v.InferOutput<typeof watchRange>;
 const watchFrom = v.nullable(v.union([int64, v.object({ minutes: v.pipe(v.number(), v.minValue(0)) })]));
 export type WatchFrom = v.InferOutput<typeof watchFrom>;
 
-/** What a log holds at most: events, and bytes of their keys and values. */
+/** What a log holds at most: events, and bytes of their keys and values. All logs together hold no more than a large one. */
 export const budgets = {
   small: { events: 25_000, bytes: 16 * 2 ** 20 },
   medium: { events: 100_000, bytes: 64 * 2 ** 20 },
@@ -107,8 +107,8 @@ export const watchInfo = v.object({
   id: v.string(),
   range: watchRange,
   options: watchOptions,
-  /** The first revision that it covers. */
-  from: decimal,
+  /** The first revision that it covers; null while a watch from before a restart has not reached its cluster. */
+  from: v.nullable(decimal),
   startedAt: at,
   phase: watchPhase,
   /** The latest revision known to be covered; at first the one before `from`. */
@@ -133,7 +133,11 @@ export const watchInfo = v.object({
 });
 export type WatchInfo = v.InferOutput<typeof watchInfo>;
 
-export const watchesState = v.object({ watches: v.array(watchInfo) });
+export const watchesState = v.object({
+  watches: v.array(watchInfo),
+  /** Why the saved watches could not be read, or their last change could not be saved. */
+  problem: v.optional(failureValue),
+});
 export type WatchesState = v.InferOutput<typeof watchesState>;
 
 /** Maximum bytes of a key or a value in a row. */
@@ -169,6 +173,8 @@ export const watchMarker = v.variant('kind', [
    */
   v.object({ kind: v.literal('since'), seen: at, reach: v.picklist(['whole', 'unknown', 'compacted']) }),
   v.object({ kind: v.literal('started'), revision: decimal, endpoint: v.string() }),
+  /** Takes the place of `started` for a watch from before a restart. It knows no change before that revision. */
+  v.object({ kind: v.literal('restored'), revision: decimal, endpoint: v.string() }),
   /**
    * Resumed, `afterMs` after the loss of the previous member was noticed (a hung one is noticed within some
    * seconds). `complete`: it resumed at the next revision, so that nothing is missing.
@@ -253,14 +259,15 @@ const watchSummary = v.object({
 });
 export type WatchSummary = v.InferOutput<typeof watchSummary>;
 
-/** Maximum watches of one connection: each may use its whole budget. */
+/** Maximum watches of one connection. */
 export const MAX_WATCHES = 12;
 
 const ofWatch = { watch: v.string() };
 
 /**
  * Logs of changes. A watch belongs to its connection, not to a window: all windows see it, and it continues
- * without any, until it is stopped or its connection is gone. Its files and alerts end with it.
+ * without any, until it is stopped or its connection is gone. Its files and alerts end with it. After a restart
+ * it is there again, with its alerts, without its files, and with a log that begins at the present.
  */
 export const watch = {
   /** All watches of a connection, oldest first. */
@@ -284,6 +291,8 @@ export const watch = {
   stop: procedure.input(v.object(ofWatch)).output(v.void()),
   /** Hides new events, or shows those that waited. Nothing is lost meanwhile. */
   pause: procedure.input(v.object({ ...ofWatch, paused: v.boolean() })).output(v.void()),
+  /** Tries a refused watch again at once. The result is in its state. */
+  retry: procedure.input(v.object(ofWatch)).output(v.void()),
   /** Removes what is shown, but not what waits. */
   clear: procedure.input(v.object(ofWatch)).output(v.void()),
   log: list(watchQuery, watchRow),
@@ -304,7 +313,7 @@ export const watch = {
   dismissFile: procedure.input(v.object({ ...ofWatch, purpose })).output(v.void()),
   /** The alerts of all watches of all connections, and their files that failed. The engine runs commands; windows notify and sound. */
   alerts: live(v.object({}), v.object({ alerts: v.array(alertInfo), failedFiles: v.array(failedFile) })),
-  /** Adds an alert (`alert` null) or changes one. TOO_MANY_ALERTS, ALERT_BLIND; TERMINAL_OFF for a command where the host offers no shell. */
+  /** Adds an alert (`alert` null) or changes one. TOO_MANY_ALERTS, ALERT_BLIND; TERMINAL_OFF for a new command where the host offers no shell. */
   setAlert: procedure
     .input(v.object({ ...ofWatch, alert: v.nullable(v.string()), rule: alertRule }))
     .output(v.void()),

@@ -39,8 +39,12 @@ describe.each(transports)('watches over %s', (_name, serve) => {
   beforeAll(async () => {
     cluster = await startCluster({ size: 1 });
     etcd = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
-    watches = new Watches({ source: () => sessionSource(etcd, silentLog), recorder: commands });
-    served = await serve({ watch: watchRouter(implementer(silentLog).watch, watches, { terminal: false }) });
+    watches = new Watches({
+      source: () => sessionSource(etcd, silentLog),
+      recorder: commands,
+      runsCommands: false,
+    });
+    served = await serve({ watch: watchRouter(implementer(silentLog).watch, watches) });
   }, 30_000);
   afterAll(async () => {
     abort.abort();

@@ -225,7 +225,7 @@ export const screens: readonly Screen[] = [
     name: 'watch-alerts',
     show: async ({ page, etcdctl }) => {
       await button(page, 'Save alert').click();
-      await seen(page, 'Has not fired yet');
+      await seen(page, 'Has not fired since Quorate started');
       for (const job of ['backup', 'report']) await etcdctl('put', `/jobs/${job}`, 'due');
       await page.getByText(/^Last fired/).waitFor();
     },

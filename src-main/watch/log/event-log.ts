@@ -3,6 +3,7 @@ import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { type Event, Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { EventChunk, place, PLACE_BYTES } from './event-chunk';
+import { SharedBudget } from './shared-budget';
 
 export interface EventLogBounds {
   readonly events: number;
@@ -19,12 +20,14 @@ export interface Entry {
 }
 
 /**
- * The latest events of a watch, as many as the bounds allow, with markers for what happened to the watch itself.
+ * The latest events of a watch, as many as its bounds and the shared budget allow, with markers for what happened to the watch itself.
  * Entries are numbered from 0 over the whole life of the log. While it is paused, new entries wait: views see the
  * log up to `visibleEnd`.
  */
-export class EventLog {
+export class EventLog implements Disposable {
   readonly #bounds: EventLogBounds;
+  readonly #shared: SharedBudget;
+  readonly #tenancy: Disposable;
   readonly #chunks: EventChunk[] = [];
   readonly #readers = new Listeners<[from: number, bytes: number]>();
   readonly #listeners = new Listeners();
@@ -39,8 +42,10 @@ export class EventLog {
   #dropped = 0;
   #pause: { readonly end: number; readonly received: number; readonly bytes: number } | null = null;
 
-  constructor(bounds: EventLogBounds = budgets.medium) {
+  constructor(bounds: EventLogBounds = budgets.medium, shared = new SharedBudget()) {
     this.#bounds = bounds;
+    this.#shared = shared;
+    this.#tenancy = shared.add(this);
   }
 
   /** Number of the first entry still held. */
@@ -68,9 +73,14 @@ export class EventLog {
     return this.#deletions;
   }
 
-  /** How many events the bounds dropped. */
+  /** How many events were dropped for lack of room. */
   get dropped(): number {
     return this.#dropped;
+  }
+
+  /** The bytes that its entries take. */
+  get memory(): number {
+    return this.#bytes + (this.#end - this.#first) * PLACE_BYTES;
   }
 
   get paused(): boolean {
@@ -86,6 +96,7 @@ export class EventLog {
   get waitsLong(): boolean {
     if (!this.#pause) return false;
     const bytes = this.#receivedBytes - this.#pause.bytes;
+    if (bytes + this.waiting * PLACE_BYTES >= this.#shared.share / 2) return true;
     return this.waiting >= this.#bounds.events / 2 || bytes >= this.#bounds.bytes / 2;
   }
 
@@ -124,6 +135,22 @@ export class EventLog {
     const end = this.visibleEnd;
     while (this.#first < end) this.#forgetFirst();
     this.#changed();
+  }
+
+  /** Drops the oldest chunk, but neither the last entry nor what a pause has promised to keep. False when nothing is dropped. */
+  shrink(): boolean {
+    const [oldest] = this.#chunks;
+    const kept = this.#pause && !this.isRead ? this.#pause.end : Infinity;
+    const end = Math.min(oldest ? oldest.first + oldest.count : 0, kept, this.#end - 1);
+    if (end <= this.#first) return false;
+    while (this.#first < end) this.#dropFirst();
+    this.#changed();
+    return true;
+  }
+
+  /** Leaves its part of the shared budget to the other logs. */
+  dispose(): void {
+    void this.#tenancy.dispose();
   }
 
   /** The entry with that number; null when it is not held. Cheap: a search in the list of chunks. */
@@ -167,6 +194,7 @@ export class EventLog {
     this.#receivedBytes += bytes;
     this.#readers.emit(this.#end - entries, bytes + entries * PLACE_BYTES);
     this.#bound();
+    this.#shared.enforce();
     this.#changed();
   }
 
@@ -184,9 +212,12 @@ export class EventLog {
   /** The last event stays, however large it is. */
   #bound(): void {
     const { events, bytes } = this.#bounds;
-    while (this.#end - this.#first > events || (this.#bytes > bytes && this.#end - this.#first > 1)) {
-      if (this.#forgetFirst() === 'event') this.#dropped++;
-    }
+    while (this.#end - this.#first > events || (this.#bytes > bytes && this.#end - this.#first > 1))
+      this.#dropFirst();
+  }
+
+  #dropFirst(): void {
+    if (this.#forgetFirst() === 'event') this.#dropped++;
   }
 
   #forgetFirst(): 'event' | 'marker' {

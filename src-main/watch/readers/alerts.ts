@@ -40,6 +40,7 @@ export class Alerts implements Disposable {
   constructor(
     private readonly watch: Followed,
     private readonly changed: () => void,
+    private readonly runsCommands = true,
   ) {}
 
   get infos(): Alert['info'][] {
@@ -128,7 +129,7 @@ export class Alerts implements Disposable {
       change: changeAt(chunk.what(index)),
       key: toText(chunk.key(index).subarray(0, KEY_SHOWN)),
     };
-    if (info.rule.command === '') return;
+    if (info.rule.command === '' || !this.runsCommands) return;
     if (alert.running) info.commandsSkipped++;
     alert.running ??= runAlertCommand(info.rule, entry, alert.removed.signal).then((failure) => {
       info.commandFailure = failure;

@@ -108,6 +108,7 @@ registerCommands(() => {
   <div v-else class="flex h-full min-h-0 flex-col bg-canvas">
     <StoppedCluster v-if="stopped" class="m-3" :cluster="stopped" />
     <UiFailure v-else-if="watches.error !== null" class="m-3" :error="watches.error" />
+    <UiFailure v-if="watches.state?.problem" class="m-3" tone="warn" :error="watches.state.problem" />
     <template v-if="watches.current">
       <WatchTabs
         :watches="watches.watches"

@@ -23,6 +23,21 @@ it('a watch that was refused offers what helps, and a live one offers nothing', 
   expect(run).toHaveBeenCalledOnce();
 });
 
+it('a refused watch offers Retry', async () => {
+  const failure = { code: 'PERMISSION_DENIED', data: { user: 'ann', action: 'watch', key: null } } as const;
+  const watch = watchOf('a', { phase: { kind: 'failed', failure } });
+  const state = mount(WatchState, { props: { watch, stale: false } });
+  expect(state.get('button').text()).toBe('Retry');
+  await state.get('button').trigger('click');
+  expect(state.emitted('retry')).toHaveLength(1);
+});
+
+it('a restored watch that has not reached its cluster does not promise to resume', () => {
+  const phase = { kind: 'resuming', since: '2026-11-23T10:00:00.000Z', failure: null } as const;
+  const state = mount(WatchState, { props: { watch: watchOf('a', { from: null, phase }), stale: false } });
+  expect(state.text()).toBe('waiting for the cluster…');
+});
+
 it.each<[FailureValue, string, string]>([
   [{ code: 'PASSWORD_MISSING', data: { user: 'ann' } }, 'refused, retrying', 'refused'],
   [

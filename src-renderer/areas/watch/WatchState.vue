@@ -7,10 +7,14 @@ import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiRemedy from '../../ui/UiRemedy.vue';
 import UiBadge from '../../ui/UiBadge.vue';
+import UiButton from '../../ui/buttons/UiButton.vue';
 import { formatClock, formatNumber } from '../../words/format';
 
 /** The state of a watch, in a word or two; the tooltip says why, and a button offers what helps. `stale`: the engine does not tell it now. */
 const { watch, stale } = defineProps<{ watch: WatchInfo; stale: boolean }>();
+const emit = defineEmits<{ retry: [] }>();
+
+const canRetry = computed(() => watch.phase.kind === 'failed' && !isOversized(watch.phase.failure.code));
 
 const shown = computed(() => {
   if (stale)
@@ -37,6 +41,13 @@ const shown = computed(() => {
     }
     case 'resuming': {
       const reason = phase.failure ? failureText(phase.failure).what : t('watch.state.noReason');
+      if (watch.from === null)
+        return {
+          tone: 'warn',
+          icon: RotateCw,
+          text: t('watch.state.waiting'),
+          hint: t('watch.state.waitingHint', { reason }),
+        } as const;
       const next = formatNumber((BigInt(revision) + 1n).toString());
       const hint = t('watch.state.resumingHint', { since: formatClock(phase.since), revision: next, reason });
       const first = received === 0 && phase.failure === null;
@@ -98,6 +109,7 @@ const shown = computed(() => {
     <UiBadge :tone="shown.tone" :icon="shown.icon">{{ shown.text }}</UiBadge>
   </span>
   <UiRemedy v-if="watch.phase.kind === 'failed'" :error="watch.phase.failure" />
+  <UiButton v-if="canRetry" size="sm" @click="emit('retry')">{{ t('watch.retry') }}</UiButton>
   <span
     v-if="watch.gap"
     :data-hint="t('watch.gapHint')"

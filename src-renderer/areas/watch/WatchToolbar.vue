@@ -28,14 +28,18 @@ defineExpose({ focusSearch: () => filterBar.value?.focusSearch() });
 const dropped = computed(() => droppedText(watch));
 const droppedHint = computed(() => {
   const { events, bytes } = budgets[watch.options.budget];
-  return t('watch.droppedHint', { n: formatNumber(events), size: formatQuota(bytes) });
+  return t('watch.droppedHint', {
+    n: formatNumber(events),
+    size: formatQuota(bytes),
+    all: formatQuota(budgets.large.bytes),
+  });
 });
 </script>
 
 <template>
   <div role="toolbar" :aria-label="t('watch.toolbar')" class="border-b border-line px-3 py-1">
     <div class="flex min-h-7 flex-wrap items-center gap-x-2 gap-y-1">
-      <WatchState :watch="watch" :stale="watches.stale" />
+      <WatchState :watch="watch" :stale="watches.stale" @retry="watches.retry(watch.id)" />
       <UiButton
         :data-hint="t(watch.paused ? 'watch.resumeHint' : 'watch.pauseHint')"
         size="sm"

@@ -21,7 +21,7 @@ export function markerText(marker: WatchMarker): string {
     return t('watch.marker.otherCluster', { last: formatNumber(marker.last), revision });
   if (kind === 'uncertain') return t('watch.marker.uncertain', { revision });
   const { endpoint } = marker;
-  if (kind === 'started') return t('watch.marker.started', { revision, endpoint });
+  if (kind === 'started' || kind === 'restored') return t(`watch.marker.${kind}`, { revision, endpoint });
   const resumed = marker.complete ? 'resumed' : 'resumedAfterGap';
   return t(`watch.marker.${resumed}`, { revision, endpoint, after: formatMs(marker.afterMs) });
 }

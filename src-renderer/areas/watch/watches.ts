@@ -99,6 +99,7 @@ export const useWatches = defineStore('watches', () => {
     start,
     stop,
     togglePause: ({ id, paused }: WatchInfo) => act(() => engine.watch.pause({ watch: id, paused: !paused })),
+    retry: (id: string) => act(() => engine.watch.retry({ watch: id })),
     clear: (id: string) => act(() => engine.watch.clear({ watch: id })),
   };
 });

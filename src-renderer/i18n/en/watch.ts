@@ -61,6 +61,8 @@ export default {
     behind: 'catching up…',
     behindHint: 'The cluster has reached revision {reached}. {endpoint} has sent changes up to {revision}.',
     starting: 'starting…',
+    waiting: 'waiting for the cluster…',
+    waitingHint: 'Nothing is watched until the cluster answers: {reason}',
     resuming: 'resuming…',
     resumingHint: 'Interrupted since {since}. It resumes at revision {revision}: {reason}',
     noReason: 'looking for a member.',
@@ -78,6 +80,7 @@ export default {
     unknownHint: 'Quorate does not answer this window, so whether the watch is live is not known.',
     stale: 'Reconnecting: newer changes may be missing',
   },
+  retry: 'Retry',
   pause: 'Pause',
   pauseHint: 'Pause (Space): new changes wait until you resume',
   resume: 'Resume',
@@ -100,7 +103,7 @@ export default {
   events: '{n} row | {n} rows',
   dropped: '{n} older row dropped | {n} older rows dropped',
   droppedHint:
-    'The log keeps the last {n} changes or {size} in memory. “Keep all” under “Save…” keeps older ones in a file.',
+    'The log keeps the last {n} changes or {size} in memory, and less when all logs together reach {all}. “Keep all” under “Save…” keeps older ones in a file.',
   filter: 'Filter',
   group: {
     label: 'Transactions',
@@ -182,7 +185,7 @@ export default {
     hint: 'Tells you when a certain change happens',
     none: 'No alerts',
     noneText:
-      'An alert notifies you, plays a sound or runs a command when a change matches its rule. It lasts as long as this watch, which ends when Quorate closes.',
+      'An alert notifies you, plays a sound or runs a command when a change matches its rule. It lasts as long as this watch, also after a restart, and works while Quorate runs.',
     new: 'New alert…',
     newTitle: 'New alert',
     withoutSearch:
@@ -203,7 +206,7 @@ export default {
     submit: 'Save alert',
     blocked: 'Desktop notifications are blocked',
     blockedText: 'Allow them in your browser. Until then, alerts show only in this window.',
-    never: 'Has not fired yet',
+    never: 'Has not fired since Quorate started',
     last: 'Last fired {at}',
     firedBy: '{key} was {change}',
     counts: {
@@ -214,6 +217,7 @@ export default {
     },
     titleIn: '{name} ({connection})',
     gap: 'This alert may have missed changes, because its watch has a gap. The log shows where.',
+    commandOff: 'Its command does not run, because Quorate was started without --terminal.',
     failed: 'The command failed: {reason}',
     ended: 'This alert cannot fire while its watch is stopped. {reason}',
   },
@@ -236,6 +240,8 @@ export default {
       compacted: 'Going back only to the oldest revision: earlier changes since {seen} were compacted',
     },
     started: 'Watching from revision {revision} on {endpoint}',
+    restored:
+      'Quorate restarted: watching from revision {revision} on {endpoint}. Earlier changes are not in this log',
     resumed: 'Resumed at revision {revision} on {endpoint} after waiting {after}; nothing missed',
     resumedAfterGap: 'Resumed at revision {revision} on {endpoint} after waiting {after}',
     missed:
@@ -262,7 +268,7 @@ export default {
     noWatch: 'No watches yet',
     all: 'Watch everything',
     noWatchText:
-      'Watch everything, a prefix or a key. Watches keep running in other areas, even through a failover.',
+      'Watch everything, a prefix or a key. Watches keep running in other areas, even through a failover, and reopen after a restart.',
     paused: 'The log is paused',
     cleared: 'No changes since the log was cleared',
     nothing: 'No changes yet',

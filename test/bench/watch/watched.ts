@@ -9,13 +9,18 @@ import { TXN_EVENTS } from './stream';
 export const everything: EventFilter = { search: new Uint8Array(0), within: 'any', changes: [...keyChanges] };
 
 /** Has a headless host watch all keys of a cluster through a remote connection. */
-export async function watchRemotely(server: Server, { endpoints }: TestCluster, parts: DisposableStore) {
+export async function watchRemotely(
+  server: Server,
+  { endpoints }: TestCluster,
+  parts: DisposableStore,
+  name = 'Bench',
+) {
   const socket = pageSocket(await session(server.url));
   parts.defer(() => socket.terminate());
   const engine = await clientOver(socket);
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
   const draft = {
-    name: 'Bench',
+    name,
     colour: 'teal',
     endpoints,
     user: null,
@@ -26,12 +31,16 @@ export async function watchRemotely(server: Server, { endpoints }: TestCluster, 
   const { id } = await engine.connections.save({ id: null, draft });
   const connection = { kind: 'remote', id } as const;
   const { watch } = await engine.watch.start({ connection, range: { kind: 'all' }, from: null });
-  async function info(): Promise<WatchInfo> {
-    for await (const { watches } of await engine.watch.state({ connection }))
-      if (watches[0]) return watches[0];
-    throw new Error('The watch is gone.');
+  async function infos(): Promise<WatchInfo[]> {
+    for await (const { watches } of await engine.watch.state({ connection })) return watches;
+    return [];
   }
-  return { engine, connection, watch, info };
+  async function info(): Promise<WatchInfo> {
+    const [first] = await infos();
+    if (!first) throw new Error('The watch is gone.');
+    return first;
+  }
+  return { engine, connection, watch, info, infos };
 }
 
 /** How many events `writeStream` has written into a new cluster, by etcd's own count. */

@@ -131,7 +131,7 @@ it('an alert notifies and sounds in another area, and a second window knows when
   await button(page, 'New alert…').click();
   await page.getByRole('switch', { name: 'Sound' }).click();
   await button(page, 'Save alert').click();
-  await seen(page, 'Has not fired yet');
+  await seen(page, 'Has not fired since Quorate started');
   await openArea(page, 'Cluster');
   for (const load of [5, 91, 92]) await put('/b', load);
   await until('it signals', async () => (await signals.jsonValue()).join() === 'notification,tone');
@@ -145,4 +145,21 @@ it('an alert notifies and sounds in another area, and a second window knows when
   await button(second, 'Close details').click();
   await button(second, 'Remove /b').click();
   await seen(second, 'No alerts');
+});
+
+it('a watch and its alert are there after a restart, and the log says from which revision', async () => {
+  await view.open();
+  await button(page, 'New alert…').click();
+  await button(page, 'Save alert').click();
+  await button(page, 'Alerts (1)').waitFor();
+  await app.close();
+  await put('/b', 93);
+  ({ page } = await launch(home));
+  view = new WatchView(page);
+  await view.open();
+  await view.value('Quorate restarted: watching from revision 13').waitFor();
+  await put('/b', 94);
+  await view.untilRows(2);
+  await button(page, 'Alerts (1)').click();
+  await seen(page, 'Fired once');
 });

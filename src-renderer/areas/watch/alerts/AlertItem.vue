@@ -4,6 +4,7 @@ import type { AlertInfo } from '@shared/contract/watch-rules';
 import { computed } from 'vue';
 import { binaryText } from '../../../i18n/reason-text';
 import { t } from '../../../i18n/text';
+import { engineInfo } from '../../../rpc/engine';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { formatDateTime, formatNumber } from '../../../words/format';
 import { conditionWords } from '../filter/condition-form';
@@ -52,6 +53,9 @@ const counts = computed(() => {
     </div>
     <p>{{ words }}</p>
     <p v-if="alert.rule.command" class="truncate font-mono">{{ alert.rule.command }}</p>
+    <p v-if="alert.rule.command && engineInfo?.terminal === false" class="text-warn">
+      {{ t('watch.alert.commandOff') }}
+    </p>
     <template v-if="alert.last">
       <p class="mt-1 text-ink">{{ t('watch.alert.last', { at: formatDateTime(alert.last.at) }) }}</p>
       <button

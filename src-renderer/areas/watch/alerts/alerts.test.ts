@@ -15,7 +15,7 @@ vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engi
 vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../../ui/overlays/toast', () => ({ showToast: vi.fn() }));
 vi.mock('../../../connection/current', () => ({
-  useConnection: () => ({ find: () => ({ name: 'staging' }) }),
+  useConnection: () => ({ ready: true, find: () => ({ name: 'staging' }) }),
 }));
 const live = fakeLive(fakeEngine.watch.alerts);
 
@@ -59,6 +59,17 @@ it('an alert whose watch ends is announced once, and says why it cannot fire', a
   expect(vi.mocked(showToast).mock.lastCall).toMatchObject([{ title: 'deploys (staging)', stays: true }]);
   const item = mount(AlertItem, { props: { alert: ended }, shallow: true });
   expect(item.findAll('p').at(-1)?.text()).toMatch(why);
+});
+
+it('a new window announces an alert that cannot fire, but not what fired before', async () => {
+  useAlerts();
+  const last = { at: '2026-11-23T10:00:00.000Z', seq: 1, change: 'deleted', key: 'k' } as const;
+  const watchFailure = { code: 'PASSWORD_MISSING', data: { user: 'alice' } } as const;
+  live.send({ alerts: [{ ...armed, fired: 1, last, watchFailure }], failedFiles: [] });
+  await flushPromises();
+  expect(vi.mocked(showToast).mock.calls.map(([{ text }]) => text)).toEqual([
+    expect.stringContaining('cannot fire'),
+  ]);
 });
 
 it('a file of a watch that fails is announced once', async () => {

@@ -17,32 +17,41 @@ import { chime, notify } from './signals';
  */
 export const useAlerts = defineStore('watch-alerts', () => {
   const { state } = useLive((signal) => engine.watch.alerts({}, { signal }));
-  watch(state, (now, before) => {
-    // What fired before this window opened is no news.
-    if (!now || !before) return;
-    const known = new Map(before.alerts.map((alert) => [alert.id, alert]));
-    const fresh = now.alerts.filter(({ id, fired }) => fired > (known.get(id)?.fired ?? 0));
-    for (const alert of fresh) if (alert.last) announce(alert, firedBy(alert.last), `fired ${alert.fired}`);
-    const announced = [...fresh];
-    for (const alert of now.alerts) {
-      const { id, watchFailure, gaps } = alert;
-      const hasEnded = watchFailure !== null && !known.get(id)?.watchFailure;
-      const hasGap = gaps > (known.get(id)?.gaps ?? 0);
-      if (hasEnded) announce(alert, endedBy(watchFailure), 'ended', { stays: true });
-      if (hasGap) announce(alert, t('watch.alert.gap'), `gap ${gaps}`, { stays: true });
-      if (hasEnded || hasGap) announced.push(alert);
-    }
-    if (announced.some(({ rule }) => rule.sounds)) chime();
-    for (const { path, failure } of now.failedFiles) {
-      if (!before.failedFiles.some((each) => each.path === path))
-        showToast({
-          tone: 'warn',
-          title: t('watch.file.failed'),
-          text: failureSentence(failure),
-          stays: true,
-        });
-    }
-  });
+  const connections = useConnection();
+  // An announcement names its connection.
+  watch(
+    () => (connections.ready ? state.value : null),
+    (now, earlier) => {
+      if (!now) return;
+      // What fired before this window opened is no news. An alert that cannot fire is, as when a restart has lost a password.
+      const before = earlier ?? {
+        ...now,
+        alerts: now.alerts.map((alert) => ({ ...alert, watchFailure: null })),
+      };
+      const known = new Map(before.alerts.map((alert) => [alert.id, alert]));
+      const fresh = now.alerts.filter(({ id, fired }) => fired > (known.get(id)?.fired ?? 0));
+      for (const alert of fresh) if (alert.last) announce(alert, firedBy(alert.last), `fired ${alert.fired}`);
+      const announced = [...fresh];
+      for (const alert of now.alerts) {
+        const { id, watchFailure, gaps } = alert;
+        const hasEnded = watchFailure !== null && !known.get(id)?.watchFailure;
+        const hasGap = gaps > (known.get(id)?.gaps ?? 0);
+        if (hasEnded) announce(alert, endedBy(watchFailure), 'ended', { stays: true });
+        if (hasGap) announce(alert, t('watch.alert.gap'), `gap ${gaps}`, { stays: true });
+        if (hasEnded || hasGap) announced.push(alert);
+      }
+      if (announced.some(({ rule }) => rule.sounds)) chime();
+      for (const { path, failure } of now.failedFiles) {
+        if (!before.failedFiles.some((each) => each.path === path))
+          showToast({
+            tone: 'warn',
+            title: t('watch.file.failed'),
+            text: failureSentence(failure),
+            stays: true,
+          });
+      }
+    },
+  );
   return { of: (id: string) => state.value?.alerts.filter((alert) => alert.watch === id) ?? [] };
 });
 
