@@ -22,3 +22,15 @@ it.each([
   page.body.querySelector('b, a, button')?.dispatchEvent(click);
   expect(prevented).toBe(kept);
 });
+
+it.each([
+  ['dragover', 'Files', true],
+  ['drop', 'Files', true],
+  ['drop', 'text/plain', false],
+])('a %s of %s beside a drop zone is kept from the browser: %s', (type, content, kept) => {
+  const page = document.implementation.createHTMLDocument();
+  keepPage(page);
+  const event = new Event(type, { bubbles: true, cancelable: true });
+  page.body.dispatchEvent(Object.assign(event, { dataTransfer: { types: [content] } }));
+  expect(event.defaultPrevented).toBe(kept);
+});
