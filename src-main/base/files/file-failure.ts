@@ -29,6 +29,11 @@ export function fileFailure(error: unknown, path: string, action: FileAction): u
   return new Failure('FILE_UNUSABLE', { path: named, code, detail: wordsOf(error) }, options);
 }
 
+/** Whether an error of the file system would be DISK_FULL. */
+export function isDiskFull(error: unknown): boolean {
+  return FULL.has(systemErrorCode(error) ?? '');
+}
+
 /** Runs a disk operation, and throws an error of the file system as `fileFailure` maps it. */
 export async function withFileFailures<T>(
   path: string,

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, readdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import * as v from 'valibot';
+import { isDiskFull } from './file-failure';
 import { readRegular } from './regular-file';
 import type { Disposable } from '../lifecycle';
 import { pause } from '../live';
@@ -34,10 +35,12 @@ export interface FolderLock extends Disposable {
   readonly claim: string;
   /** Claims the folder again when the claim was removed. Returns false when another process has the lock by now. */
   renew(): Promise<boolean>;
-  /** Writes this host's address into the claim, for other processes that find the folder locked. */
+  /** Writes this host's address into the claim, for other processes that find the folder locked, if the disk has room. */
   tellAddress(address: string): Promise<void>;
 }
 
+/** What precedes a claim in a file's name. */
+const IN_NAME = '@';
 const UNFINISHED = '.tmp';
 /** A claim that is not in place after this time was left by a process that was killed. Milliseconds. */
 const UNFINISHED_MS = 60_000;
@@ -56,13 +59,8 @@ export async function lockFolder(folder: string, host: string): Promise<FolderLo
   await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
   const place = await placeOf(folder);
   let claim: Claim = { pid: process.pid, start: await processStart(process.pid), host, folder: place };
-  const own = `${Date.now()}-${randomUUID()}.json`;
-  // Renamed into place, so that no reader sees half a file.
-  const write = async () => {
-    await writeFile(join(folder, `${own}${UNFINISHED}`), JSON.stringify(claim), { mode: PRIVATE_FILE });
-    await rename(join(folder, `${own}${UNFINISHED}`), join(folder, own));
-  };
-  await write();
+  const own = await firstClaim(folder, claim);
+  const write = () => writeClaim(join(folder, own), claim);
   const release = () => rm(join(folder, own), { force: true });
   const deadline = performance.now() + RIVAL_LIMIT_MS;
   for (;;) {
@@ -75,7 +73,7 @@ export async function lockFolder(folder: string, host: string): Promise<FolderLo
         dispose: release,
         tellAddress: (address) => {
           claim = { ...claim, address };
-          return write();
+          return write().catch(() => undefined);
         },
         renew: async () => {
           await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
@@ -95,12 +93,47 @@ export async function lockFolder(folder: string, host: string): Promise<FolderLo
   }
 }
 
+/**
+ * Writes a claim and returns its name. A full disk still takes an empty file, so the claim is then part of the name: the app must
+ * start, because that is where the user deletes clusters.
+ */
+async function firstClaim(folder: string, claim: Claim): Promise<string> {
+  const name = `${Date.now()}-${randomUUID()}.json`;
+  try {
+    await writeClaim(join(folder, name), claim);
+    return name;
+  } catch (error) {
+    if (!isDiskFull(error)) throw error;
+    const { pid, start, host } = claim;
+    const full = `${name}${IN_NAME}${Buffer.from(JSON.stringify({ pid, start, host })).toString('base64url')}`;
+    await writeClaim(join(folder, full), claim);
+    return full;
+  }
+}
+
+async function writeClaim(file: string, claim: Claim): Promise<void> {
+  if (claimInName(file) !== undefined) return writeFile(file, '', { mode: PRIVATE_FILE });
+  // Renamed into place, so that no reader sees half a file.
+  const unfinished = `${file}${UNFINISHED}`;
+  try {
+    await writeFile(unfinished, JSON.stringify(claim), { mode: PRIVATE_FILE });
+    await rename(unfinished, file);
+  } finally {
+    await rm(unfinished, { force: true });
+  }
+}
+
+function claimInName(file: string): string | undefined {
+  const [, encoded] = basename(file).split(IN_NAME);
+  return encoded && Buffer.from(encoded, 'base64url').toString();
+}
+
 /** Lists claims of other living processes, ordered by name, and removes those of dead ones. */
 async function livingRivals(folder: string, own: string): Promise<{ name: string; claim: Claim }[]> {
   const rivals: { name: string; claim: Claim }[] = [];
   const place = await placeOf(folder);
   for (const name of await claimsIn(folder)) {
-    if (name === own || !name.endsWith('.json')) continue;
+    if (name === own || !(name.endsWith('.json') || name.includes(IN_NAME))) continue;
     const claim = await readClaim(join(folder, name));
     if (claim === 'gone') continue;
     if (claim !== 'unreadable' && !isCopied(claim, place) && (await isAlive(claim)))
@@ -132,7 +165,7 @@ async function readClaim(file: string): Promise<Claim | 'gone' | 'unreadable'> {
     return 'gone';
   }
   try {
-    return v.parse(claimSchema, JSON.parse(text));
+    return v.parse(claimSchema, JSON.parse(claimInName(file) ?? text));
   } catch {
     // Claims are renamed into place whole, so a broken one was left by a crash of the machine.
     return 'unreadable';
