@@ -145,6 +145,11 @@ describe('the etcdctl of a terminal', () => {
     [true, ['watch', '-i', '--rev', '-1', '-w', 'fields', '--endpoints=a:1'], {}],
     [false, ['get'], { ETCDCTL_ENDPOINTS: 'a:1,b:1' }],
     [false, ['get'], { ETCDCTL_ENDPOINTS: '' }],
+    [false, ['get', '--debug'], {}],
+    [false, ['--debug=true', 'get'], {}],
+    [false, ['get'], { ETCDCTL_DEBUG: '1' }],
+    [true, ['get', '--debug=false'], { ETCDCTL_DEBUG: 'true' }],
+    [true, ['put', '--', '--debug'], {}],
   ])('passes the password on (%s) with %j and %j', (passes, args, own) => {
     const given = { ...env, ETCDCTL_ENDPOINTS: 'https://a:1', ETCDCTL_INSECURE_TRANSPORT: 'false', ...own };
     const { stdout, stderr } = spawnSync(join(folder, 'secret'), args, { env: given, encoding: 'utf8' });
@@ -153,7 +158,8 @@ describe('the etcdctl of a terminal', () => {
   });
 
   it.each([
-    [true, `echo '"PeerURL" : "http://b:2" "ClientURL" : "https://b:1"'`],
+    [true, `echo '"PeerURL" : "http://b:2"\n"ClientURL" : "https://a:1"\n"ClientURL" : "https://[::1]:2/"'`],
+    [false, `echo '"ClientURL" : "https://a:1"\n"ClientURL" : "https://localhost:1"'`],
     [false, `echo '"ClientURL" : "https://a:1" "ClientURL" : "http://b:1"'`],
     [false, `echo '"ClientURL" : "HTTP://b:1"'`],
     [false, `echo '"ClientURL" : "unix://b:1"'`],
@@ -170,6 +176,20 @@ describe('the etcdctl of a terminal', () => {
     });
     expect(byVariable.stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
     expect(stdout).toContain('<defrag><--cluster>');
+    expect(stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
+  });
+
+  it.each([
+    [true, 'http://a:1'],
+    [false, 'http://localhost:2379'],
+  ])('without TLS passes the password on (%s) with --cluster when a member advertises %s', (passes, url) => {
+    const etcdctl = join(folder, 'etcdctl');
+    appendFileSync(etcdctl, `[ "$1" != member ] || echo '"ClientURL" : "${url}"'\n`);
+    const script = etcdctlScript(etcdctl, null, { signsInAt: ['http://a:1'] });
+    const { stdout } = spawnSync('sh', ['-c', script, 'sh', 'endpoint', 'status', '--cluster'], {
+      env: { ...env, ETCDCTL_ENDPOINTS: 'http://a:1' },
+      encoding: 'utf8',
+    });
     expect(stdout.includes('ETCDCTL_PASSWORD=pw')).toBe(passes);
   });
 

@@ -90,8 +90,8 @@ function restoring(variable: string): string {
  * in our terminal the variables of the connection are always set; so the script removes the variable of each flag
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
  * endpoints in that file at each call, unless the user chose others. With `timeoutMs`, etcdctl waits that long, unless
- * the user says how long. With `signsInAt`, the password is dropped when the user names another endpoint, or when
- * `--cluster` would send it without the connection's TLS. The script itself holds no secret.
+ * the user says how long. With `signsInAt`, the password is dropped when the user or `--cluster` names another
+ * endpoint, and when `--debug` would print it. The script itself holds no secret.
  */
 export function etcdctlScript(
   etcdctl: string,
@@ -127,9 +127,9 @@ case \${ETCDCTL_USER-} in ${quote(user)}) ;; *:*) quorate_hide ETCDCTL_PASSWORD 
 function keepingPassword(etcdctl: string, endpoints: readonly string[]): string {
   const bare = endpoints.map((endpoint) => endpoint.replace(/^https?:\/\//, ''));
   const hasTls = endpoints.every((endpoint) => endpoint.startsWith('https://'));
-  return `# The password of the connection goes only to its own endpoints.
+  return `# The password of the connection goes only to its own endpoints. Ends with 2 when it would be printed.
 quorate_keeps_password() (
-  asked= open= subcommand= everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-} insecure=\${ETCDCTL_INSECURE_TRANSPORT-}
+  asked= open= subcommand= debug=\${ETCDCTL_DEBUG-} everywhere=\${ETCDCTL_CLUSTER-} elsewhere=\${ETCDCTL_DISCOVERY_SRV-} insecure=\${ETCDCTL_INSECURE_TRANSPORT-}
   for word do
     if [ -n "$open" ]; then
       # A value that looks like a flag could be read in two ways.
@@ -143,6 +143,7 @@ quorate_keeps_password() (
     ${patterns('user')} | ${patterns('password')}) exit 0 ;;
     ${patterns('discovery-srv', 'd')}) elsewhere=yes ;;
     ${patterns('cluster')}) everywhere=yes ;;
+    ${patterns('debug')}) debug=\${word#*=} ;;
     ${patterns('insecure-transport')}) insecure=\${word#*=} ;;
     --endpoints=*) asked=$asked\${asked:+,}\${word#*=} ;;
     esac
@@ -155,6 +156,7 @@ quorate_keeps_password() (
     *) subcommand=\${subcommand:-$word} ;;
     esac
   done
+  case $debug in '' | 0 | [fF]*) ;; *) exit 2 ;; esac
   set -f
   IFS=,
   for endpoint in \${asked:-\${ETCDCTL_ENDPOINTS:-127.0.0.1:2379}}; do
@@ -165,23 +167,30 @@ quorate_keeps_password() (
     esac
   done
   [ -z "$elsewhere" ] || exit 1
-${hasTls ? keepingTls(etcdctl) : ''})
-if [ -n "\${ETCDCTL_PASSWORD-}" ] && ! quorate_keeps_password "$@"; then
-  echo ${quote(texts.passwordKept)} >&2
-  quorate_hide ETCDCTL_USER ETCDCTL_PASSWORD
+${checkingMembers(etcdctl, endpoints)})
+if [ -n "\${ETCDCTL_PASSWORD-}" ]; then
+  quorate_keeps_password "$@" || {
+    if [ $? = 2 ]; then echo ${quote(texts.passwordNotPrinted)}; else echo ${quote(texts.passwordKept)}; fi >&2
+    quorate_hide ETCDCTL_USER ETCDCTL_PASSWORD
+  }
 fi
 `;
 }
 
-/** With `--cluster`, etcdctl also signs in at the addresses that the members advertise. */
-function keepingTls(etcdctl: string): string {
-  return `# The password of the connection does not travel without TLS.
-  [ -n "$everywhere" ] || exit 0
+/**
+ * With `--cluster`, etcdctl also signs in at the addresses that the members advertise. Behind a tunnel, their `localhost` is this
+ * machine. The list has a line `"ClientURL" : "URL"` for each.
+ */
+function checkingMembers(etcdctl: string, endpoints: readonly string[]): string {
+  return `  [ -n "$everywhere" ] || exit 0
   [ -z "$asked" ] || export ETCDCTL_ENDPOINTS="$asked"
   unset ETCDCTL_WRITE_OUT ETCDCTL_CLUSTER
   members=$(${quote(etcdctl)} \${quorate_timeout-} member list --write-out=fields </dev/null) || exit 1
-  plain=$(printf '%s\\n' "$members" | command -p sed 's|"ClientURL" : "https://||g') || exit 1
-  case $plain in *'"ClientURL"'*) exit 1 ;; esac
+  IFS='"' field= last=
+  for word in $members; do
+    [ "$field" != ClientURL ] || case \${word%/} in ${endpoints.map(quote).join(' | ')}) ;; *) exit 1 ;; esac
+    field=$last last=$word
+  done
 `;
 }
 
