@@ -16,9 +16,9 @@ npm start -- --serve          serves it to a browser instead
 
 Options after --serve:
   --port N         listen on this port; the default is any free one
-  --host ADDRESS   listen on this IP address. On a Linux or Windows desktop without --port, the default is a
-                   random loopback address; otherwise it is 127.0.0.1. Another user of this machine can take
-                   over a session at an address that they know beforehand: use a new private window there.
+  --host ADDRESS   listen on this IP address; the default is loopback. Without --port and --host, each start
+                   has a random name under .localhost. Another user of this machine can take over a session
+                   at an address that they know beforehand: use a new private window there.
                    Once Quorate has ended, they can take its address: close its tabs, and do not reload them.
                    Traffic is not encrypted: outside loopback, others in the network can read it
   --terminal       offer the terminal: the printed address has a secret key in it, and whoever has

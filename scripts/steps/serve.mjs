@@ -39,13 +39,23 @@ export function addressIn(output) {
 }
 
 /**
+ * The same address as Node can reach it. Browsers resolve names under `.localhost` themselves, but many systems do not.
+ * @param {string} address
+ */
+export function addressForNode(address) {
+  const url = new URL(address);
+  if (url.hostname.endsWith('.localhost')) url.hostname = '127.0.0.1';
+  return url;
+}
+
+/**
  * The same address with a ticket instead of the token, valid once and within a minute. null when the host gives none.
  * @param {string} address
  */
 export async function addressForOnce(address) {
   const url = new URL(address);
   try {
-    const answer = await fetch(new URL(`/ticket${url.search}`, url), {
+    const answer = await fetch(new URL(`/ticket${url.search}`, addressForNode(address)), {
       signal: AbortSignal.timeout(TICKET_LIMIT_MS),
     });
     if (!answer.ok) return null;

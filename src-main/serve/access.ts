@@ -2,6 +2,7 @@ import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { networkInterfaces } from 'node:os';
 import { KEY_HEADER, keyOffered } from '@shared/session-key';
+import type { Place } from './listen';
 
 /** Why a request was refused. */
 export type Refusal = 'foreign-host' | 'foreign-origin' | 'no-session';
@@ -38,15 +39,14 @@ export class Access {
   /** Its address as a page's, such as `http://127.0.0.1:8080`. */
   readonly origin: string;
 
-  /** `address` and `port` are where the server listens. */
-  constructor(address: string, port: number, now = () => performance.now()) {
+  constructor({ address, port, name: ownName = nameOf(address) }: Place, now = () => performance.now()) {
     this.#now = now;
     // All ports of a host share cookies, so the name keeps two servers apart.
     this.#cookie = `quorate_${port}`;
     const withPort = (name: string) => (port === 80 ? name : `${name}:${port}`);
-    this.#hosts = new Set(hostNames(address).map(withPort));
+    this.#hosts = new Set([ownName, ...hostNames(address)].map(withPort));
     this.#localhost = withPort('localhost');
-    this.origin = `http://${withPort(nameOf(address))}`;
+    this.origin = `http://${withPort(ownName)}`;
     this.audienceUrl = `http://${withPort(outerNameOf(address))}/?token=${this.#audienceKey}`;
   }
 

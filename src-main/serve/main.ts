@@ -85,7 +85,7 @@ function isLocked(error: unknown): boolean {
 function explain(error: unknown, options: ServeOptions): string {
   const code = systemErrorCode(error);
   if (code === 'EADDRINUSE') return texts.start.portTaken(options.port);
-  if (code === 'EADDRNOTAVAIL') return texts.start.addressElsewhere(options.host);
+  if (code === 'EADDRNOTAVAIL' && options.host !== null) return texts.start.addressElsewhere(options.host);
   return startupErrorText(error);
 }
 

@@ -38,11 +38,10 @@ it('`npm start -- --help` lists the same options as the headless host, ends with
 });
 
 it.each([
-  ['a chosen port', ['--port', '8080'], 'linux', { DISPLAY: ':0' }],
-  ['a chosen host', ['--host', 'localhost'], 'linux', { DISPLAY: ':0' }],
-  ['no display', [], 'linux', {}],
-  ['WSL', [], 'linux', { DISPLAY: ':0', WSL_DISTRO_NAME: 'Debian' }],
-  ['macOS', [], 'darwin', { DISPLAY: ':0' }],
-] as const)('with %s the address is 127.0.0.1', (_what, args, platform, env) => {
-  expect(parseOptions(args, { platform, env })).toMatchObject({ options: { host: '127.0.0.1' } });
+  [[], null],
+  [['--port', '8080'], '127.0.0.1'],
+  [['--host', 'localhost'], '127.0.0.1'],
+  [['--host', '::1', '--port', '8080'], '::1'],
+])('with %j the address is %s', (args, host) => {
+  expect(parseOptions(args)).toMatchObject({ options: { host } });
 });

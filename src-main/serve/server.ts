@@ -7,13 +7,14 @@ import type { ServedRouter } from '../areas';
 import { Access } from './access';
 import { capHttpConnections } from './connection-cap';
 import { refuseUnreadable, requestListener } from './http';
+import { listenAt, listenAtNewOrigin } from './listen';
 import { serveSockets } from './sockets';
 
 export interface ServerOptions {
   readonly router: ServedRouter;
   readonly staticFiles: ReadonlyMap<string, StaticFile>;
-  /** An IP address. */
-  readonly host: string;
+  /** An IP address; null for an origin of its own on any free port: see `listenAtNewOrigin`. */
+  readonly host: string | null;
   /** 0 for any free port. */
   readonly port: number;
   readonly log: Log;
@@ -39,22 +40,19 @@ export async function startServer({
   const store = new DisposableStore();
   const server = createServer();
   capHttpConnections(server);
-  server.listen(port, host);
-  await once(server, 'listening');
+  const place = await (host === null ? listenAtNewOrigin(server) : listenAt(server, host, port));
   store.defer(async () => {
     const closed = once(server, 'close');
     server.close();
     server.closeAllConnections();
     await closed;
   });
-  const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('the server has no port');
-  const access = new Access(host, address.port);
+  const access = new Access(place);
   server.on('request', requestListener(staticFiles, access, log));
   server.on('clientError', refuseUnreadable);
   store.add(serveSockets(server, router, { access, log }));
   return {
-    port: address.port,
+    port: place.port,
     url: `${access.origin}/?token=${access.token}`,
     dispose: () => store.dispose(),
   };

@@ -4,7 +4,7 @@ import { chmod, mkdir, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/pro
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { firstEtcd, startCluster } from '../support/etcd/etcd';
 import { putAll } from '../support/etcd/put-all';
 import { until } from '../support/until';
@@ -12,6 +12,8 @@ import { clientOver, pageSocket, session } from './transports';
 
 /** With the etcd of the tests. */
 const path = [firstEtcd().folder, process.env['PATH'] ?? ''].join(delimiter);
+const SERVE = resolve('out/main/serve.js');
+
 let data = '';
 const children: ChildProcess[] = [];
 
@@ -24,8 +26,12 @@ afterEach(async () => {
 });
 
 /** The built headless host, as `npm start -- --serve` runs it. */
-function host(...args: string[]) {
-  const child = spawn(process.execPath, [resolve('out/main/serve.js'), ...args], {
+const host = (...args: string[]) => hostBy(process.execPath, [SERVE, ...args]);
+/** No file can take a single byte. */
+const hostOnFullDisk = () => hostBy('sh', ['-c', 'ulimit -f 0; exec "$@"', 'sh', process.execPath, SERVE]);
+
+function hostBy(program: string, args: readonly string[]) {
+  const child = spawn(program, args, {
     env: { ...process.env, PATH: path, QUORATE_DATA: data },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -53,25 +59,21 @@ it('the host prints one line with its address, and one for programs when asked',
   expect(new URL(url).hostname).toBe('127.0.0.1');
 });
 
-it.runIf(process.platform === 'linux')(
-  'on a desktop each start has another loopback address',
-  { tags: ['long'] },
-  async () => {
-    vi.stubEnv('DISPLAY', ':0');
-    vi.stubEnv('WSL_DISTRO_NAME', '');
-    onTestFinished(() => void vi.unstubAllEnvs());
-    async function addressOfStart() {
-      const running = host();
-      const url = await running.address();
-      expect(url).toMatch(/^http:\/\/127\./);
-      expect((await session(url)).cookie).toContain('quorate_');
-      running.child.kill();
-      await running.ended;
-      return new URL(url).hostname;
-    }
-    expect(await addressOfStart()).not.toBe(await addressOfStart());
-  },
-);
+it('each start has another name, and the preferences of the last one', async () => {
+  const first = host();
+  const url = await first.address();
+  expect(url).toMatch(/^http:\/\/[\w-]+\.localhost:/);
+  const client = await clientOver(pageSocket(await session(url)));
+  await client.settings.preferences.set({ name: 'dock', value: 'open' });
+  first.child.kill();
+  await first.ended;
+  const next = await host().address();
+  expect(new URL(next).hostname).not.toBe(new URL(url).hostname);
+  const preferences = await (
+    await clientOver(pageSocket(await session(next)))
+  ).settings.preferences.watch({});
+  expect((await preferences.next()).value).toEqual({ dock: 'open' });
+});
 
 it('a second host on the same data folder ends with 3 and says who has it and at which address; the first goes on', async () => {
   const first = host();
@@ -132,6 +134,24 @@ it(
     await again.local.remove({ cluster, typedName: 'stays' });
   },
 );
+
+it('with a full disk it starts, keeps a second host out, and deletes a cluster', async () => {
+  const first = host();
+  const input = { name: 'large', size: 1, etcdPath: null, tuning: defaultTuning, firstPort: null };
+  const client = await clientOver(pageSocket(await session(await first.address())));
+  const { cluster } = await client.local.create(input);
+  first.child.kill();
+  await first.ended;
+
+  const full = hostOnFullDisk();
+  const again = await clientOver(pageSocket(await session(await full.address())));
+  expect(await host().ended).toBe(3);
+  await again.local.remove({ cluster, typedName: 'large' });
+  expect(await readdir(join(data, 'clusters'))).toEqual([]);
+  full.child.kill();
+  expect(await full.ended).toBe(0);
+  expect(await readdir(join(data, 'lock'))).toEqual([]);
+});
 
 it('a second signal does not interrupt the shutdown', { tags: ['long'] }, async () => {
   const running = host();

@@ -6,6 +6,7 @@ import { linkOver } from '../../src-renderer/rpc/wire';
 import type { contract } from '@shared/contract/contract';
 import { keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
 import { WebSocket } from 'ws';
+import { addressForNode } from '../../scripts/steps/serve.mjs';
 import { silentLog } from '../../src-main/base/log';
 import { callContext } from '../../src-main/rpc/open-streams';
 import { wire as engineWire } from '../../src-main/rpc/wire';
@@ -74,12 +75,13 @@ export interface PageSession {
   readonly key: string;
 }
 
-export async function session(url: string): Promise<PageSession> {
+export async function session(printed: string): Promise<PageSession> {
+  const url = addressForNode(printed);
   const response = await fetch(url, { redirect: 'manual' });
   const cookie = response.headers.get('set-cookie')?.split(';', 1)[0];
   const key = /<meta name="key" content="([\w-]+)"/.exec(await response.text())?.[1];
   if (cookie === undefined || key === undefined) throw new Error(`no session: ${response.status}`);
-  return { cookie, origin: new URL(url).origin, key };
+  return { cookie, origin: url.origin, key };
 }
 
 /** The WebSocket that such a page opens. */

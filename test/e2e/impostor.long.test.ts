@@ -4,6 +4,7 @@ import { greetingOf } from '@shared/session-key';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { addressForNode } from '../../scripts/steps/serve.mjs';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
 import { ServedApp } from '../support/app/served-app';
@@ -31,7 +32,7 @@ describe('a server that takes the address after the headless host has ended', ()
     await app.page.close();
     app.server.child.kill('SIGINT');
     await app.server.ended;
-    const { port, hostname } = new URL(app.server.url);
+    const { port, hostname } = addressForNode(app.server.url);
     await once(impostor.listen(Number(port), hostname), 'listening');
   });
   afterAll(async () => {

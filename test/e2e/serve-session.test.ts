@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { addressForBrowser } from '../../scripts/steps/serve.mjs';
+import { addressForBrowser, addressForNode } from '../../scripts/steps/serve.mjs';
 import { aborted } from '../../src-main/base/live';
 import { ServedApp } from '../support/app/served-app';
 import { launch } from '../support/app/app';
@@ -79,12 +79,12 @@ describe('the session of the headless host', () => {
       cookies.push(request.headers.cookie ?? '');
       response.setHeader('content-type', 'text/html').end('<p>');
     });
-    const { origin, host, hostname } = new URL(app.server.url);
+    const { origin, host, hostname } = addressForNode(app.server.url);
     other.listen(0, hostname);
     await once(other, 'listening');
     const { port } = other.address() as AddressInfo;
     const tab = await app.page.context().newPage();
-    await tab.goto(`http://${hostname}:${port}/`);
+    await tab.goto(`http://${new URL(app.server.url).hostname}:${port}/`);
     expect(cookies[0]).toContain('quorate_');
 
     const socket = new WebSocket(`ws://${host}/rpc`, { headers: { cookie: cookies[0] ?? '', origin } });

@@ -54,7 +54,8 @@ export const en = {
   noEndpoint:
     'etcdctl has no endpoint to ask: no node runs, the connection was deleted, or its endpoints are different clusters. If it waits, press Ctrl+C.',
   passwordKept:
-    'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS, or a flag lacks its value. Use --user to sign in there.',
+    'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS, or a flag lacks its value. --cluster uses the addresses that the members advertise. Use --user to sign in there.',
+  passwordNotPrinted: 'Quorate left out the password, because --debug would print it.',
 
   crashed: {
     message: 'This window has crashed.',
@@ -167,9 +168,9 @@ export const en = {
     usage: `Usage: serve [--port N] [--host ADDRESS] [--terminal] [--json]
 
   --port N         listen on this port; the default is any free one
-  --host ADDRESS   listen on this IP address. On a Linux or Windows desktop without --port, the default is a
-                   random loopback address; otherwise it is 127.0.0.1. Another user of this machine can take
-                   over a session at an address that they know beforehand: use a new private window there.
+  --host ADDRESS   listen on this IP address; the default is loopback. Without --port and --host, each start
+                   has a random name under .localhost. Another user of this machine can take over a session
+                   at an address that they know beforehand: use a new private window there.
                    Once Quorate has ended, they can take its address: close its tabs, and do not reload them.
                    Traffic is not encrypted: outside loopback, others in the network can read it
   --terminal       offer the terminal: the printed address has a secret key in it, and whoever has

@@ -61,7 +61,7 @@ export async function startServer(
   const outcome = await until(
     () => `the headless host prints its address; it printed:\n${output}`,
     () => {
-      const url = /(http:\/\/127\.[\d.]+:\d+\/\S*\?token=\S+)\s/.exec(printed)?.[1];
+      const url = /(http:\/\/[\w.-]+:\d+\/\S*\?token=\S+)\s/.exec(printed)?.[1];
       if (url !== undefined) return { url };
       return child.exitCode === null ? null : { code: child.exitCode };
     },
