@@ -5,9 +5,13 @@ export default {
     next: 'Get another copy of the file, or record the run again.',
   },
   IMPORT_REFUSED: {
-    'no-json': 'These files have no line of etcd’s JSON log.',
+    'no-json': 'These files have no line of etcd’s log.',
     'next-no-json':
-      'Unpack compressed files first, and save them as UTF-8. etcd 3.4 writes JSON only with --logger=zap.',
+      'Use what etcd 3.3 or later writes: as it is, or from journalctl, docker compose or kubectl.',
+    cut: 'The lines of these logs are cut off, so they say nothing about Raft.',
+    'next-cut': 'Export them again without a pager, for example with journalctl --no-pager.',
+    gzip: 'One of these gzip files is damaged or cut short.',
+    'next-gzip': 'Get another copy of the file.',
     'no-raft': 'These logs say nothing about Raft.',
     'next-no-raft': 'Use logs that cover an election, at log level info.',
     'too-large': 'These files have more than 128 MiB or 300,000 lines.',
