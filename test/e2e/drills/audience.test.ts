@@ -80,18 +80,22 @@ it('the audience sees what is presented, also in the presenter’s own browser',
   await audience.getByText('Waiting for the presenter').waitFor();
 });
 
-it('the audience follows a drill back to an earlier step, and forward again', async () => {
-  const { page } = app;
-  const audience = await page.context().newPage();
-  await audience.goto(await audienceUrl());
-  await openArea(page, 'Drills');
-  await button(page, 'Present step by step').click();
-  await untilNext(page, 'Kill the leader');
-  await button(page, 'Next: Kill the leader').click();
-  const seesStep = (name: RegExp) => audience.getByRole('heading', { name }).waitFor();
-  await seesStep(/^2\/\d Kill the leader/);
-  await button(page, 'Previous step').click();
-  await seesStep(/^1\/\d .*An earlier step/);
-  await button(page, 'Forward').click();
-  await seesStep(/^2\/\d Kill the leader/);
-});
+it(
+  'the audience follows a drill back to an earlier step, and forward again',
+  { tags: ['long'] },
+  async () => {
+    const { page } = app;
+    const audience = await page.context().newPage();
+    await audience.goto(await audienceUrl());
+    await openArea(page, 'Drills');
+    await button(page, 'Present step by step').click();
+    await untilNext(page, 'Kill the leader');
+    await button(page, 'Next: Kill the leader').click();
+    const seesStep = (name: RegExp) => audience.getByRole('heading', { name }).waitFor();
+    await seesStep(/^2\/\d Kill the leader/);
+    await button(page, 'Previous step').click();
+    await seesStep(/^1\/\d .*An earlier step/);
+    await button(page, 'Forward').click();
+    await seesStep(/^2\/\d Kill the leader/);
+  },
+);

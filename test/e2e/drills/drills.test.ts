@@ -95,19 +95,23 @@ it('quitting in the middle of a built-in drill leaves no cluster', async () => {
   expect(clusters()).toEqual([]);
 });
 
-it('a drill’s cluster that a kill left behind is named as such, until it is renamed', async () => {
-  const killed = await launch(home);
-  await openArea(killed.page, 'Drills');
-  await button(killed.page, 'Present step by step').click();
-  await untilNext(killed.page, 'Kill the leader');
-  expect(await killed.page.getByText('is left over').count()).toBe(0);
-  await killed.kill();
-  const { page } = await launch(home);
-  await openArea(page, 'Cluster');
-  const notice = page.getByText('is left over from the drill “Kill the leader”');
-  await notice.waitFor();
-  await button(page, 'Rename…').click();
-  await page.getByRole('dialog').getByRole('textbox').fill('mine');
-  await page.keyboard.press('Enter');
-  await notice.waitFor({ state: 'detached' });
-});
+it(
+  'a drill’s cluster that a kill left behind is named as such, until it is renamed',
+  { tags: ['long'] },
+  async () => {
+    const killed = await launch(home);
+    await openArea(killed.page, 'Drills');
+    await button(killed.page, 'Present step by step').click();
+    await untilNext(killed.page, 'Kill the leader');
+    expect(await killed.page.getByText('is left over').count()).toBe(0);
+    await killed.kill();
+    const { page } = await launch(home);
+    await openArea(page, 'Cluster');
+    const notice = page.getByText('is left over from the drill “Kill the leader”');
+    await notice.waitFor();
+    await button(page, 'Rename…').click();
+    await page.getByRole('dialog').getByRole('textbox').fill('mine');
+    await page.keyboard.press('Enter');
+    await notice.waitFor({ state: 'detached' });
+  },
+);
