@@ -13,11 +13,11 @@ export type ValueMode = Language | 'hex';
 export interface ValueText {
   readonly text: string;
   /**
-   * `exact`: the text is the value. `formatted`: JSON formatted for reading; the value has different
-   * whitespace, and an edit of this text changes it. `reformatted`: the text of such an edit. `escaped`: the value
-   * is no text (see `isText`), so its bytes are shown escaped, and no text typed there could produce them.
+   * `exact`: the text is the value. `formatted`: JSON formatted for reading; the value has different whitespace.
+   * `formatted-edit`: an edit of such a text. `escaped`: the value is no text (see `isText`), so its bytes are shown
+   * escaped, and no text typed there could produce them. `converted`: likewise, but shown in another charset.
    */
-  readonly as: 'exact' | 'formatted' | 'reformatted' | 'escaped';
+  readonly as: 'exact' | 'formatted' | 'formatted-edit' | 'escaped' | 'converted';
 }
 
 /** The bytes that a text stands for, or where it is invalid (only hex can be). */

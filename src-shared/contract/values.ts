@@ -21,12 +21,15 @@ export const formatName = v.picklist([
   'message',
   'jwt',
   'base64',
+  'utf16',
   'cbor',
   'msgpack',
   'protobuf',
   'time',
   'number',
   'uuid',
+  'gbk',
+  'latin1',
   'strings',
 ]);
 export type FormatName = v.InferOutput<typeof formatName>;
@@ -111,7 +114,20 @@ export type DecodedValue = v.InferOutput<typeof decodedValue>;
 const obstacle = v.object({ format: formatName, why: v.picklist(['one-way', 'inexact', 'recompressed']) });
 export type Obstacle = v.InferOutput<typeof obstacle>;
 
-const encoded = v.union([v.object({ value: bytes }), v.object({ mistake })]);
+/** An alphabet of base64, with or without padding. */
+export const base64Variant = v.picklist(['standard', 'standardUnpadded', 'urlUnpadded', 'url']);
+export type Base64Variant = v.InferOutput<typeof base64Variant>;
+
+/** One way to store an edit. It names a variant for each step that had several, from the outside in. */
+const encodedOption = v.object({ variants: v.array(base64Variant), value: bytes });
+export type EncodedOption = v.InferOutput<typeof encodedOption>;
+
+/** `options`: the stored value does not show its variant of base64, and the variants give different bytes. */
+const encoded = v.union([
+  v.object({ value: bytes }),
+  v.object({ options: v.array(encodedOption) }),
+  v.object({ mistake }),
+]);
 export type Encoded = v.InferOutput<typeof encoded>;
 
 /** A window checks JSON itself, at each keystroke. */

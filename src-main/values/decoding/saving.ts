@@ -1,4 +1,4 @@
-import type { Encoded, Obstacle } from '@shared/contract/values';
+import type { Encoded, EncodedOption, Obstacle } from '@shared/contract/values';
 import { type Context, EncodeError, mistakeOf } from '../format/format';
 import type { Step, Unwrapped } from './steps';
 
@@ -24,16 +24,34 @@ function isExact({ format, from, to }: Step, context: Context): boolean {
   }
 }
 
+/** A layer of an edit, in one choice of variants. */
+interface Wrapped extends EncodedOption {
+  readonly value: Buffer;
+}
+
 /** Encodes an edit from the inside out. A layer that is unchanged is never encoded again. */
 export function wrap(edit: Buffer, { steps }: Unwrapped, context: Context): Encoded {
   try {
-    const value = steps.reduceRight((content, { format, from, to }) => {
-      if (content.equals(to)) return from;
-      if (!format.encode) throw new EncodeError();
-      return format.encode(content, from, context);
-    }, edit);
-    return { value };
+    const options = steps.reduceRight<Wrapped[]>(
+      (inner, step) => inner.flatMap((each) => wrapOnce(each, step, context)),
+      [{ variants: [], value: edit }],
+    );
+    const [first, second] = options;
+    return first && !second ? { value: first.value } : { options };
   } catch (error) {
     return { mistake: mistakeOf(error) };
   }
+}
+
+function wrapOnce(
+  { variants, value: content }: Wrapped,
+  { format, from, to }: Step,
+  context: Context,
+): Wrapped[] {
+  if (content.equals(to)) return [{ variants, value: from }];
+  if (!format.encode) throw new EncodeError();
+  const all = format.variants?.(content, from) ?? [];
+  return all.length > 1
+    ? all.map(({ variant, value }) => ({ variants: [variant, ...variants], value }))
+    : [{ variants, value: format.encode(content, from, context) }];
 }

@@ -109,14 +109,26 @@ describe('the rule for saving', () => {
       'msgpack',
       hex('92 ceffffffff cfffffffffffffffff'),
     ],
-    ['???a', 'Pz8_', 'base64', Buffer.from('Pz8_YQ')],
-    ['???a', 'YWJjZA', 'base64', Buffer.from('Pz8_YQ')],
+    ['abd', 'YWJj', 'base64', Buffer.from('YWJk')],
+    ['???a', 'Pz8_Yg', 'base64', Buffer.from('Pz8_YQ')],
     ['???b', 'Pz8_YQ==', 'base64', Buffer.from('Pz8_Yg==')],
     ['???b', 'Pz8/YQ', 'base64', Buffer.from('Pz8/Yg')],
     ['hello!!', 'YWJj\r\nZA==\r\n', 'base64', Buffer.from('aGVs\r\nbG8h\r\nIQ==\r\n')],
     ['2023-11-14T22:13:20.12345679Z', samples.time, 'time', hex('17979cfe3d85cd16')],
   ] as const)('writes %s as the value was written', (text, before, format, value) => {
     expect(encode(text, before, [format])).toEqual({ value });
+  });
+
+  it.each([
+    ['a', 'YWJj', { standard: 'YQ==', standardUnpadded: 'YQ' }],
+    ['???a', 'Pz8_', { urlUnpadded: 'Pz8_YQ', url: 'Pz8_YQ==' }],
+    ['???a', 'YWJjZA', { standardUnpadded: 'Pz8/YQ', urlUnpadded: 'Pz8_YQ' }],
+  ])('leaves the variant of base64 for %s in place of %s to the user', (text, before, all) => {
+    const options = Object.entries(all).map(([name, digits]) => ({
+      variants: [name],
+      value: Buffer.from(digits),
+    }));
+    expect(encode(text, before, ['base64'])).toEqual({ options });
   });
 
   it.each([
@@ -154,7 +166,9 @@ describe('the rule for saving', () => {
   ])('makes any value in %j of any other, to the byte', (steps, value) => {
     fc.assert(
       fc.property(value, value, (before, after) => {
-        expect(encode(textOf(after, steps), before, steps)).toEqual({ value: Buffer.from(after) });
+        const answer = encode(textOf(after, steps), before, steps);
+        const options = 'options' in answer ? answer.options : [answer];
+        expect(options).toContainEqual(expect.objectContaining({ value: Buffer.from(after) }));
       }),
       { numRuns: scaled(40, 300), seed: 1 },
     );

@@ -1,4 +1,10 @@
-import { type Language, MAX_DECODED, type Mistake, type ValueFact } from '@shared/contract/values';
+import {
+  type Base64Variant,
+  type Language,
+  MAX_DECODED,
+  type Mistake,
+  type ValueFact,
+} from '@shared/contract/values';
 import { errorText } from '../../base/failure';
 
 /** The protobuf message that the user has bound to a key. Plain data, because it travels to the thread. */
@@ -29,6 +35,8 @@ export interface Format {
   decode(value: Buffer, context: Context): Buffer;
   /** `before` is what was decoded, for what the content does not say. Absent when the format is only read. */
   encode?(content: Buffer, before: Buffer, context: Context): Buffer;
+  /** The different encodings of `content` in the variants that `before` could be in. The first is that of `encode`. */
+  variants?(content: Buffer, before: Buffer): { readonly variant: Base64Variant; readonly value: Buffer }[];
   /** Cheaper than `decode`, and works where that does not. */
   fact?(value: Buffer, context: Context): ValueFact | null;
 }

@@ -1,7 +1,6 @@
+import { repeatedName } from '@shared/values/json';
 import { type Document, isScalar, visit } from 'yaml';
 import { RepeatedName } from './format';
-
-const STRING_OR_BRACE = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]/g;
 
 /** Throws at the second of two equal keys in YAML. The library's own check takes half a minute for 70,000 keys. */
 export function checkUniqueKeys(document: Document): void {
@@ -19,14 +18,6 @@ export function checkUniqueKeys(document: Document): void {
 
 /** The same for valid JSON, whose parser would silently keep the last one. */
 export function checkUniqueNames(json: string): void {
-  const open: Set<string>[] = [];
-  for (const { 0: token, 1: quoted = '', 2: colon, index } of json.matchAll(STRING_OR_BRACE)) {
-    if (token === '{') open.push(new Set());
-    else if (token === '}') open.pop();
-    else if (colon) {
-      const name = quoted.includes('\\') ? String(JSON.parse(quoted)) : quoted.slice(1, -1);
-      if (open.at(-1)?.has(name)) throw new RepeatedName(index, name);
-      open.at(-1)?.add(name);
-    }
-  }
+  const repeated = repeatedName(json);
+  if (repeated) throw new RepeatedName(repeated.at, repeated.name);
 }

@@ -1,3 +1,4 @@
+import { type Base64Variant, base64Variant } from '@shared/contract/values';
 import { isJson } from '@shared/values/json';
 import { type Format, EncodeError } from '../format/format';
 
@@ -7,30 +8,37 @@ const withoutLineEnds = (value: Buffer) => value.toString('latin1').replace(/\r?
 export const base64: Format = {
   language: null,
   detect: (value) => (/^[\w+/-]{2}[\w+/=-]{2}/.test(value.toString('latin1', 0, 4)) ? 'possible' : null),
-  decode(value) {
-    const digits = withoutLineEnds(value);
-    // Node skips what is no digit.
-    const content = Buffer.from(digits, 'base64');
-    if (writtenLike(digits, content) !== digits) throw new EncodeError();
-    return content;
-  },
-  encode(content, before) {
-    const digits = writtenLike(withoutLineEnds(before), content);
-    const text = before.toString('latin1');
-    const lineEnd = text.includes('\r') ? '\r\n' : '\n';
-    const width = text.trimEnd().indexOf(lineEnd);
-    const lines = width > 0 ? digits.replace(new RegExp(`.{${width}}(?!$)`, 'g'), `$&${lineEnd}`) : digits;
-    return Buffer.from(text.endsWith(lineEnd) ? lines + lineEnd : lines);
+  decode: (value) => read(value).content,
+  encode: (content, before) => inLinesOf(before, digitsOf(content, read(before).variants[0])),
+  variants(content, before) {
+    const all = read(before).variants.map((variant) => ({ variant, digits: digitsOf(content, variant) }));
+    return all
+      .filter((each) => each === all.find(({ digits }) => digits === each.digits))
+      .map(({ variant, digits }) => ({ variant, value: inLinesOf(before, digits) }));
   },
 };
 
-/** Where `model` shows only its alphabet or only its padding, the usual pairs decide: base64 is padded, and base64url is not. */
-function writtenLike(model: string, content: Buffer): string {
-  const lacksPadding = model.length % 4 !== 0;
-  const isUrl = /[_-]/.test(model) || (lacksPadding && !/[+/]/.test(model));
-  const isPadded = !lacksPadding && (!isUrl || model.endsWith('='));
-  const digits = content.toString(isUrl ? 'base64url' : 'base64').replaceAll('=', '');
-  return isPadded ? digits.padEnd(Math.ceil(digits.length / 4) * 4, '=') : digits;
+/** The content of a value, and the variants that write it that way. */
+function read(value: Buffer): { content: Buffer; variants: [Base64Variant, ...Base64Variant[]] } {
+  const digits = withoutLineEnds(value);
+  // Node skips what is no digit.
+  const content = Buffer.from(digits, 'base64');
+  const [first, ...others] = base64Variant.options.filter((each) => digitsOf(content, each) === digits);
+  if (!first) throw new EncodeError();
+  return { content, variants: [first, ...others] };
+}
+
+function digitsOf(content: Buffer, variant: Base64Variant): string {
+  const digits = content.toString(variant.startsWith('url') ? 'base64url' : 'base64').replaceAll('=', '');
+  return variant.endsWith('Unpadded') ? digits : digits.padEnd(Math.ceil(digits.length / 4) * 4, '=');
+}
+
+function inLinesOf(model: Buffer, digits: string): Buffer {
+  const text = model.toString('latin1');
+  const lineEnd = text.includes('\r') ? '\r\n' : '\n';
+  const width = text.trimEnd().indexOf(lineEnd);
+  const lines = width > 0 ? digits.replace(new RegExp(`.{${width}}(?!$)`, 'g'), `$&${lineEnd}`) : digits;
+  return Buffer.from(text.endsWith(lineEnd) ? lines + lineEnd : lines);
 }
 
 /** RFC 7519. It is only read, because an edit would break its signature, which is not checked. */

@@ -8,7 +8,7 @@ import { useConnection } from '../../connection/current';
 import { openPlace } from '../../navigation/open-place';
 import { engine } from '../../rpc/engine';
 import { showToast } from '../../ui/overlays/toast';
-import { copyValue, copyWholeKey } from '../../values/copy';
+import { copyDecoded, copyWholeKey } from '../../values/copy';
 import { announceFailure } from '../../words/announce';
 
 /** The actions on a change in the log of `watch`. */
@@ -59,7 +59,11 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       icon: Copy,
       disabledReason: ({ value, previous }) =>
         value === null && previous === null ? t('watch.details.noValue') : null,
-      run: (row) => void withWhole(row, (event) => copyValue(valueOf(event))),
+      run: (row) =>
+        void withWhole(
+          row,
+          (event) => connection.ref && copyDecoded(connection.ref, event.key, valueOf(event)),
+        ),
     },
   ];
   return useActions('watch.event', all);

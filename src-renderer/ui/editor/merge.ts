@@ -9,11 +9,19 @@ export type MergePart =
 const LETTERS = 0xd800;
 
 /**
- * A three-way merge by lines (diff3). Changes that touch each other conflict, as in Git. Texts with little in common get
- * large conflicts instead of a long wait.
+ * A three-way merge by lines (diff3). Changes that touch each other conflict, as in Git, unless each line
+ * sets a field of its own. Texts with little in common get large conflicts instead of a long wait.
  */
-export function merge(baseText: string, myText: string, theirText: string): readonly MergePart[] {
-  const [base, mine, theirs] = [baseText.split('\n'), myText.split('\n'), theirText.split('\n')];
+export function merge(base: string, mine: string, theirs: string): readonly MergePart[] {
+  return mergeLines(base.split('\n'), mine.split('\n'), theirs.split('\n'));
+}
+
+/** The same for texts that are split already. */
+export function mergeLines(
+  base: readonly string[],
+  mine: readonly string[],
+  theirs: readonly string[],
+): readonly MergePart[] {
   const [inMine, inTheirs] = [keptLines(base, mine), keptLines(base, theirs)];
   const parts: MergePart[] = [];
   let [from, myFrom, theirFrom] = [0, 0, 0];
@@ -23,12 +31,36 @@ export function merge(baseText: string, myText: string, theirText: string): read
     if (myTo < 0 || theirTo < 0) continue;
     if (to > from || myTo > myFrom || theirTo > theirFrom) {
       parts.push({ lines: base.slice(unchanged, from) });
-      parts.push(settle(base.slice(from, to), mine.slice(myFrom, myTo), theirs.slice(theirFrom, theirTo)));
+      for (const part of settleRun(
+        base.slice(from, to),
+        mine.slice(myFrom, myTo),
+        theirs.slice(theirFrom, theirTo),
+      ))
+        parts.push(part);
       unchanged = to;
     }
     [from, myFrom, theirFrom] = [to + 1, myTo + 1, theirTo + 1];
   }
   return [...parts, { lines: base.slice(unchanged) }];
+}
+
+/** The field that a line of YAML, TOML or properties sets, with its indentation. */
+const fieldOf = (line: string) => /^(\s*["']?[\w./-]+["']?)\s*(?:=|:(?!\/\/))/.exec(line)?.[1];
+
+/** Whether two runs of lines set a field of the same name. */
+export function setSameField(some: readonly string[], other: readonly string[]): boolean {
+  const fields = new Set(some.map(fieldOf));
+  fields.delete(undefined);
+  return other.some((line) => fields.has(fieldOf(line)));
+}
+
+/** Settles the lines one by one if each of them still sets the field that it did. */
+function settleRun(base: readonly string[], mine: readonly string[], theirs: readonly string[]): MergePart[] {
+  const fields = base.map(fieldOf);
+  const hasSameFields = (side: readonly string[]) =>
+    side.length === base.length && side.every((line, at) => fields[at] && fieldOf(line) === fields[at]);
+  if (!hasSameFields(mine) || !hasSameFields(theirs)) return [settle(base, mine, theirs)];
+  return base.map((line, at) => settle([line], mine.slice(at, at + 1), theirs.slice(at, at + 1)));
 }
 
 function settle(base: readonly string[], mine: readonly string[], theirs: readonly string[]): MergePart {

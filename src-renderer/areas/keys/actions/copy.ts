@@ -3,7 +3,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import { copyValue, copyWholeKey } from '../../../values/copy';
 import { copiedKey } from '../../../values/key-text';
 import { copyAnnounced } from '../../../words/announce';
-import type { Draft } from '../drafts/drafts';
+import { contentOf, type Draft } from '../drafts/drafts';
 import { tooLong } from '../view/paths';
 
 /** Copies a row's key, unless the row has only its beginning. */
@@ -20,6 +20,7 @@ export function copyPrefix(prefix: Uint8Array): Promise<void> {
 }
 
 /** Copies the value that an unsaved edit stands for; what was typed while that is invalid. */
-export function copyDraft({ bytes, text }: Draft): Promise<void> {
-  return bytes ? copyValue(bytes) : copyAnnounced(text, t('keys.key.copied.value'));
+export function copyDraft(draft: Draft): Promise<void> {
+  const content = contentOf(draft);
+  return content ? copyValue(content) : copyAnnounced(draft.text, t('keys.key.copied.value'));
 }

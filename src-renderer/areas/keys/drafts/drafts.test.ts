@@ -1,6 +1,6 @@
 import type { KeyValue } from '@shared/contract/keys';
 import { expect, test } from 'vitest';
-import { draftWith, edited, guardOf, inMode, isOutdated, shownOf, typed } from './drafts';
+import { contentOf, draftWith, edited, guardOf, inMode, isOutdated, shownOf, typed } from './drafts';
 import { autoMode, showValue } from '../../../values/value-mode';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
@@ -29,19 +29,20 @@ test('a draft of an empty value is a draft, also for a key that is not there', (
   expect(typed(key, null, 'text', '')?.bytes).toEqual(utf8(''));
 });
 
-test('an edit that begins in formatted JSON saves that text, and undoing it leaves the stored blanks alone', () => {
+test('an edit that begins in formatted JSON keeps the stored layout, and can be undone', () => {
   const view = showValue(base.value, 'json');
-  const draft = edited(view, key, base, 'json', `${view.text} `);
+  const draft = edited(view, key, base, 'json', view.text.replace('1', '2'));
   if (!draft) throw new Error('no draft');
-  expect(draft.bytes).toEqual(utf8('{\n  "a": 1\n} '));
-  expect(shownOf(draft).as).toBe('reformatted');
+  expect(contentOf(draft)).toEqual(utf8('{"a":2}'));
+  expect(inMode(draft, 'text').text).toBe('{"a":2}');
+  expect(shownOf(draft).as).toBe('formatted-edit');
   expect(edited(shownOf(draft), key, base, 'json', view.text)).toBeNull();
 });
 
 test('formatting alone is an edit when the user asks for it', () => {
   const view = showValue(base.value, 'json');
-  const draft = edited(view, key, base, 'json', view.text);
-  expect(draft?.bytes).toEqual(utf8('{\n  "a": 1\n}'));
+  const draft = edited({ ...view, as: 'exact' }, key, base, 'json', view.text);
+  expect(draft && contentOf(draft)).toEqual(utf8('{\n  "a": 1\n}'));
 });
 
 test.each([

@@ -105,7 +105,7 @@ export function useKeptDrafts() {
     [...subtrees.drafts].map(([folder, { connection, prefix, text }]) => ({
       connection,
       connectionName: lastName(connection),
-      draft: { key: prefix, base: null, mode: 'yaml', text, bytes: null, reformats: false },
+      draft: { key: prefix, base: null, mode: 'yaml', text, bytes: null },
       form: null,
       folder,
     })),
@@ -155,7 +155,6 @@ function draftOfOrphan({ key, value }: OrphanedEdit): Draft {
     mode: 'text',
     text: value,
     bytes: typedBytes(value),
-    reformats: false,
   };
 }
 

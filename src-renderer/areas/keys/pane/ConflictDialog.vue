@@ -10,14 +10,16 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDiff from '../../../ui/UiDiff.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
-import { type Draft, isOfOtherHistory } from '../drafts/drafts';
+import { contentOf, type Draft, isOfOtherHistory } from '../drafts/drafts';
 import { isText, showValue, type ValueMode } from '../../../values/value-mode';
 
 /** Both versions of a key that two people edited, and the choice between them. Writes nothing before that. */
-const { draft, theirs, sender, busy, error, canMerge } = defineProps<{
+const { draft, theirs, masks, sender, busy, error, canMerge } = defineProps<{
   draft: Draft;
   /** The key as the cluster has it; null when it was deleted. */
   theirs: KeyValue | null;
+  /** What to show in place of each side that has secrets. */
+  masks?: Readonly<Record<'mine' | 'theirs', string | null>> | undefined;
   sender: Sender;
   busy: boolean;
   error: unknown;
@@ -28,15 +30,20 @@ const open = defineModel<boolean>('open', { required: true });
 
 const NOTHING = new Uint8Array(0);
 const sides = computed(() => {
-  const [mine, other] = [draft.bytes ?? NOTHING, theirs?.value ?? NOTHING];
+  const [mine, other] = [contentOf(draft) ?? NOTHING, theirs?.value ?? NOTHING];
   const asHex = ![mine, other].every(isText);
   const textsIn = (mode: ValueMode) => [other, mine].map((value) => showValue(value, mode).text);
   // In formatted JSON, a change in one field is one line. But if both format to the same text, the diff would
   // be empty.
   const laidOut = !asHex && draft.mode === 'json' ? textsIn('json') : [];
-  const json = laidOut[0] !== laidOut[1];
+  const json = laidOut[0] !== laidOut[1] || (masks !== undefined && laidOut.length > 0);
   const [before = '', after = ''] = json ? laidOut : textsIn(asHex ? 'hex' : 'text');
-  return { before, after, asHex, language: json ? ('json' as const) : ('text' as const) };
+  return {
+    before: masks?.theirs ?? before,
+    after: masks?.mine ?? after,
+    asHex,
+    language: json ? ('json' as const) : ('text' as const),
+  };
 });
 /** Whether a side has more than a small window shows at once: lines that it would wrap, or many of them. */
 const isLarge = computed(() =>

@@ -57,3 +57,40 @@ it('"Show anyway" is busy until the content arrives', async () => {
   expect(button.attributes('aria-busy')).toBe('true');
   conflict.unmount();
 });
+
+it('secrets of both sides are hidden until they are asked for, also in the merge', async () => {
+  const url = (password: string) => `postgres://ada:${password}@db/shop`;
+  const conflict = mount(KeyConflict, {
+    props: {
+      connection: { kind: 'local', cluster: 'c' },
+      draft: asTyped(key, stored(url('hunter1')), 'text', url('hunter2')),
+      theirs: stored(url('hunter3')),
+      sender: {} as Sender,
+      busy: false,
+      error: null,
+    },
+    global: {
+      stubs: {
+        UiDialog: { template: '<div><slot /><slot name="footer" /></div>' },
+        UiDiff: { props: ['before', 'after'], template: '<pre>{{ before }} {{ after }}</pre>' },
+      },
+    },
+  });
+  async function press(name: string) {
+    await conflict
+      .findAll('button')
+      .find((each) => each.text() === name)
+      ?.trigger('click');
+    await vi.dynamicImportSettled();
+    await flushPromises();
+  }
+  await flushPromises();
+  expect(conflict.text()).toContain('postgres://ada:');
+  expect(conflict.text()).not.toContain('hunter');
+  await press('Merge…');
+  expect(conflict.text()).toContain('Yours');
+  expect(conflict.text()).not.toContain('hunter');
+  await press('Show secrets');
+  expect(conflict.text()).toMatch(/hunter3.*hunter2/);
+  conflict.unmount();
+});

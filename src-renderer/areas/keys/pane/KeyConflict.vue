@@ -1,16 +1,18 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
-import { computed, defineAsyncComponent, shallowRef } from 'vue';
+import { computed, defineAsyncComponent, ref, shallowRef } from 'vue';
 import { t } from '../../../i18n/text';
 import type { Sender } from '../../../rpc/wire';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { linesOf, MAX_LINES } from '../../../ui/editor/line-count';
 import { useDecoded } from '../../../values/decoded';
+import { maskedText } from '../../../values/masked';
 import { stoppedText } from '../../../values/stopped-text';
 import { isText } from '../../../values/value-mode';
-import { decodedOf, type Draft, originOf, routeOf, textLike, typed } from '../drafts/drafts';
+import { contentOf, type Draft, mergedDraft, originOf, routeOf, textLike } from '../drafts/drafts';
 import ConflictDialog from './ConflictDialog.vue';
+import ConflictSecrets from './ConflictSecrets.vue';
 
 /** A conflict from the comparison to the merge. Their value is decoded by the steps of the edit. */
 const { connection, draft, theirs, sender, busy, error } = defineProps<{
@@ -36,10 +38,31 @@ const { now, isFetching } = useDecoded(
   () => route.value,
 );
 
+/** The engine judges the edit and what it began from like any value of the key. */
+function judged(bytes: () => Uint8Array | null | undefined) {
+  const pair = computed(() => ({ key: draft.key, value: bytes() ?? new Uint8Array(0) }));
+  return useDecoded(connection, () => pair.value).now;
+}
+const [mine, origin] = [judged(() => contentOf(draft)), judged(() => originOf(draft))];
+const masks = computed(() => {
+  const maskOf = (side: typeof mine.value) =>
+    side && maskedText(side, draft.mode === 'json' ? 'json' : 'text');
+  return { mine: maskOf(mine.value), theirs: maskOf(now.value), origin: maskOf(origin.value) };
+});
+const hasSecrets = computed(() => Object.values(masks.value).some((mask) => mask !== null));
+const isRevealed = ref(false);
+const isMasked = computed(() => hasSecrets.value && !isRevealed.value);
+
 /** The three texts of a merge, and the key that it would be an edit of; null when they cannot be merged. */
 const mergeable = computed(() => {
   const [base, other] = [originOf(draft), now.value];
-  if (!base || !draft.bytes || draft.mode === 'hex' || other?.steps.length !== route.value.steps.length)
+  if (
+    !base ||
+    !draft.bytes ||
+    draft.mode === 'hex' ||
+    draft.charset ||
+    other?.steps.length !== route.value.steps.length
+  )
     return null;
   if (![base, draft.bytes, other.content].every(isText)) return null;
   const texts = { base: textLike(draft, base), mine: draft.text, theirs: textLike(draft, other.content) };
@@ -49,20 +72,26 @@ const mergeable = computed(() => {
 const merging = shallowRef<typeof mergeable.value>(null);
 
 function merged(text: string): void {
-  if (!merging.value) return;
-  const { other } = merging.value;
-  const next = typed(draft.key, other.of, draft.mode, text, decodedOf(other));
-  emit('merged', next && { ...next, reformats: draft.reformats });
+  if (merging.value) emit('merged', mergedDraft(draft, merging.value.other, text));
 }
 </script>
 
 <template>
-  <MergeDialog v-if="merging" v-bind="merging.texts" @merged="merged" @close="merging = null" />
+  <MergeDialog
+    v-if="merging"
+    v-bind="merging.texts"
+    :is-masked="isMasked"
+    @merged="merged"
+    @close="merging = null"
+  >
+    <ConflictSecrets v-if="hasSecrets" :is-masked="isMasked" @toggle="isRevealed = !isRevealed" />
+  </MergeDialog>
   <ConflictDialog
-    v-else-if="now || !theirs"
+    v-else-if="(now || !theirs) && mine && origin"
     open
     :draft="draft"
     :theirs="now && { ...now.of, value: now.content }"
+    :masks="isMasked ? masks : undefined"
     :sender="sender"
     :busy="busy"
     :error="error"
@@ -72,6 +101,7 @@ function merged(text: string): void {
     @take-theirs="emit('takeTheirs')"
     @merge="merging = mergeable"
   >
+    <ConflictSecrets v-if="hasSecrets" :is-masked="isMasked" @toggle="isRevealed = !isRevealed" />
     <p v-if="now?.stopped" class="flex items-center gap-2 text-sm text-ink-muted">
       {{ stoppedText(now.stopped) }}
       <UiButton

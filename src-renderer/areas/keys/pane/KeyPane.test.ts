@@ -122,7 +122,7 @@ it('typing in formatted JSON edits it in place, and typing it back leaves the st
 
   await editor.setValue('{\n  "a": 12\n}');
   expect(wrapper.get('textarea').element).toBe(editor.element);
-  expect(wrapper.text()).toContain('Saving stores the formatted text.');
+  expect(wrapper.text()).toContain('Saving keeps the stored layout.');
   expect(save()?.attributes('disabled')).toBeUndefined();
 
   await editor.setValue('{\n  "a": 1\n}');

@@ -3,7 +3,7 @@ import { Copy, FileDiff, Save, Undo2 } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
-import { computed, ref, useTemplateRef, watch } from 'vue';
+import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
@@ -15,14 +15,17 @@ import { useStoppedCluster } from '../../../members/stopped';
 import { failureOf } from '../../../rpc/failure';
 import { formatNumber } from '../../../words/format';
 import UiBadge from '../../../ui/UiBadge.vue';
+import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import { copyValue } from '../../../values/copy';
-import { copyKey } from '../actions/copy';
+import { copyDraft, copyKey } from '../actions/copy';
 import type { Draft } from '../drafts/drafts';
+import ChooseVariant from '../value/ChooseVariant.vue';
 import ConfirmObject from '../value/ConfirmObject.vue';
+import DraftCharsets from '../value/DraftCharsets.vue';
 import DraftDiff from '../value/DraftDiff.vue';
 import FormatNotes from '../value/FormatNotes.vue';
 import FormatSteps from '../value/FormatSteps.vue';
@@ -51,7 +54,7 @@ const {
 const emit = defineEmits<{ removed: [] }>();
 const current = useConnection();
 const open = useOpenKey(connection, path);
-const { state, draft, view, bytes, saving } = open;
+const { state, draft, view, saving } = open;
 const { mode, shown, steps } = view;
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
@@ -61,8 +64,12 @@ const known = computed(() => now.value ?? (state.value.kind === 'absent' ? state
 const readonly = computed(
   () => current.readOnly || view.isLocked.value || (state.value.kind === 'absent' && draft.value === null),
 );
-/** The size of an edit of a decoded value is not known before it is encoded. */
-const size = computed(() => (steps.value.length > 0 ? known.value?.value : bytes.value)?.length ?? null);
+const bytes = computed(() => (draft.value ? draft.value.bytes : (view.now.value?.content ?? null)));
+/** The size of an edit is not known before it is encoded, or put into the stored layout. */
+const size = computed(() => {
+  const isAsTyped = steps.value.length === 0 && !draft.value?.isFormattedView;
+  return (isAsTyped ? bytes.value : known.value?.value)?.length ?? null;
+});
 const canSave = computed(() => draft.value !== null && draft.value.bytes !== null && !current.readOnly);
 
 const stopped = useStoppedCluster();
@@ -84,10 +91,11 @@ const isWaiting = computed(
 
 const comparing = ref(false);
 const reviewing = ref(false);
+/** The edit that "Take theirs" dropped, until the next one begins. */
+const dropped = shallowRef<Draft | null>(null);
 watch(draft, (edit) => {
-  if (edit) return;
-  comparing.value = reviewing.value = false;
-  question.value?.answer(false);
+  if (edit) dropped.value = null;
+  else comparing.value = reviewing.value = false;
 });
 const { question, isChecking, cleared } = useBeforeSave(open);
 async function save(): Promise<void> {
@@ -102,6 +110,7 @@ function takeMerged(edit: Draft | null): void {
   comparing.value = false;
 }
 function takeTheirs(): void {
+  dropped.value = draft.value;
   open.discard();
   comparing.value = false;
 }
@@ -196,6 +205,14 @@ defineExpose({ focus });
         @again="open.restore"
         @close="emit('removed')"
       />
+      <UiBanner v-if="dropped" tone="info" :title="t('values.dropped.title')">
+        <template #actions>
+          <UiButton size="sm" :icon="Undo2" @click="open.keep(dropped)">{{
+            t('values.dropped.undo')
+          }}</UiButton>
+          <UiButton size="sm" variant="ghost" @click="dropped = null">{{ t('ui.close') }}</UiButton>
+        </template>
+      </UiBanner>
       <UiFailure
         v-if="open.saveError.value"
         class="shrink-0"
@@ -216,9 +233,11 @@ defineExpose({ focus });
         @mode="open.setMode"
         @text="open.type"
       >
-        <template #formats
-          ><FormatSteps :view="view" :is-edited="draft !== null" @mode="open.setMode"
-        /></template>
+        <template #formats>
+          <DraftCharsets :draft="draft" @change="open.keep">
+            <FormatSteps :view="view" :is-edited="draft !== null" @mode="open.setMode" />
+          </DraftCharsets>
+        </template>
         <template #notes><FormatNotes :view="view" :is-edited="draft !== null" /></template>
         <UiIconButton
           v-if="draft"
@@ -227,12 +246,22 @@ defineExpose({ focus });
           @click="reviewing = true"
         />
         <ValueFiles v-else :view="view" @load="open.load" />
-        <UiIconButton v-if="bytes" :icon="Copy" :label="t('keys.key.copyValue')" @click="copyValue(bytes)" />
+        <UiIconButton
+          v-if="bytes"
+          :icon="Copy"
+          :label="t('keys.key.copyValue')"
+          @click="draft ? copyDraft(draft) : copyValue(bytes)"
+        />
       </ValueEditor>
       <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
     </template>
     <template v-if="question && draft">
       <InvalidText v-if="'problem' in question" :problem="question.problem" @answer="question.answer" />
+      <ChooseVariant
+        v-else-if="'options' in question"
+        :options="question.options"
+        @answer="question.answer"
+      />
       <ConfirmObject v-else :word="question.word" @answer="question.answer"
         ><DraftDiff :draft="draft"
       /></ConfirmObject>

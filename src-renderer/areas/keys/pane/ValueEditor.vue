@@ -30,7 +30,7 @@ const { shown, mode, label, readonly, editorKey, revision, id, error, generated 
   /** Why it was refused. */
   error?: string | null | undefined;
 }>();
-const emit = defineEmits<{ mode: [mode: ValueMode]; text: [text: string] }>();
+const emit = defineEmits<{ mode: [mode: ValueMode]; text: [text: string, by: 'typing' | 'format'] }>();
 const described = useId();
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
@@ -45,6 +45,8 @@ const modes = computed(() =>
 const check = useValueCheck(() => [shown, generated && mode !== 'json' ? 'text' : mode] as const);
 /** A value that is hidden whole has no syntax to judge. */
 const problem = computed(() => (readonly && shown.text === MASK ? null : check.value.problem));
+/** Whether no typed text could produce the bytes. */
+const isRendering = computed(() => shown.as === 'escaped' || shown.as === 'converted');
 const describedBy = computed(
   () =>
     [problem.value ? described : '', error ? `${described}-error` : ''].filter(Boolean).join(' ') ||
@@ -57,13 +59,13 @@ const chosen = computed({
     if (next) emit('mode', next);
   },
 });
-const text = computed({ get: () => shown.text, set: (now) => emit('text', now) });
+const text = computed({ get: () => shown.text, set: (now) => emit('text', now, 'typing') });
 
 async function format(): Promise<void> {
   const from = shown;
   editor.value?.focus();
   const next = await formatted(from, mode);
-  if (next !== null && shown.text === from.text) emit('text', next);
+  if (next !== null && shown.text === from.text) emit('text', next, 'format');
 }
 defineExpose({ focus: () => editor.value?.focus() });
 </script>
@@ -89,8 +91,10 @@ defineExpose({ focus: () => editor.value?.focus() });
       >
         {{ t('keys.value.format') }}
       </UiButton>
-      <template v-if="shown.as === 'escaped'">
-        <p class="text-xs text-ink-muted">{{ t('keys.value.escaped') }}</p>
+      <template v-if="isRendering">
+        <p class="text-xs text-ink-muted">
+          {{ t(shown.as === 'escaped' ? 'keys.value.escaped' : 'values.converted') }}
+        </p>
         <UiButton v-if="!readonly" size="sm" variant="ghost" @click="emit('mode', 'hex')">
           {{ t('keys.value.editHex') }}
         </UiButton>
@@ -100,13 +104,13 @@ defineExpose({ focus: () => editor.value?.focus() });
     <div class="min-h-0 flex-1">
       <UiCodeEditor
         :id="id"
-        :key="`${editorKey} ${mode} ${shown.as === 'escaped'}`"
+        :key="`${editorKey} ${mode} ${isRendering}`"
         ref="editor"
         v-model="text"
         :language="mode"
         :origin="revision"
         :label="label"
-        :readonly="readonly || shown.as === 'escaped'"
+        :readonly="readonly || isRendering"
         :invalid="(problem?.blocks ?? false) || Boolean(error)"
         :described-by="describedBy"
       />
@@ -114,8 +118,8 @@ defineExpose({ focus: () => editor.value?.focus() });
     <p v-if="shown.as === 'formatted' && !generated" class="text-xs text-ink-muted">
       {{ t('keys.value.formatted') }}
     </p>
-    <p v-else-if="shown.as === 'reformatted' && !generated" class="text-xs text-ink-muted" role="status">
-      {{ t('keys.value.reformatted') }}
+    <p v-else-if="shown.as === 'formatted-edit' && !generated" class="text-xs text-ink-muted" role="status">
+      {{ t(problem && check.laidOut === null ? 'keys.value.reformatted' : 'values.keepsLayout') }}
     </p>
     <slot name="notes" />
     <p

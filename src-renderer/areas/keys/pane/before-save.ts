@@ -1,3 +1,4 @@
+import type { EncodedOption } from '@shared/contract/values';
 import { ref, shallowRef, watch } from 'vue';
 import type { Draft } from '../drafts/drafts';
 import { wordToOverwrite } from '../drafts/kubernetes';
@@ -6,9 +7,16 @@ import { type Problem, problemIn } from './value-check';
 
 type Doubt = { readonly problem: Problem } | { readonly word: string };
 
-/** The questions before a save: about a text that is invalid, and about an object of Kubernetes. Each is asked once per edit. */
+type Question =
+  | (Doubt & { readonly answer: (yes: boolean) => void })
+  | { readonly options: readonly EncodedOption[]; readonly answer: (chosen: EncodedOption | null) => void };
+
+/**
+ * The questions before a save: about the variant of base64, a text that is invalid, and an object of Kubernetes. Each is
+ * asked once per edit.
+ */
 export function useBeforeSave({ draft, view, encode }: OpenKey) {
-  const question = shallowRef<(Doubt & { readonly answer: (yes: boolean) => void }) | null>(null);
+  const question = shallowRef<Question | null>(null);
   const isChecking = ref(false);
   let approved: Draft | null = null;
   /** A new edit may have begun by the time the check of a discarded one ends. */
@@ -20,8 +28,19 @@ export function useBeforeSave({ draft, view, encode }: OpenKey) {
       () => (question.value = null),
     );
 
+  const choose = (options: readonly EncodedOption[]) =>
+    new Promise<EncodedOption | null>((answer) => (question.value = { options, answer })).finally(
+      () => (question.value = null),
+    );
+  watch(draft, (edit) => {
+    const open = question.value;
+    if (edit || !open) return;
+    if ('options' in open) open.answer(null);
+    else open.answer(false);
+  });
+
   async function approve(edit: Draft): Promise<boolean> {
-    if (!(await encode(edit))) return false;
+    if (!(await encode(edit, choose))) return false;
     // A format that writes a text has just read it, too.
     const problem = edit.decoded && view.now.value?.language ? null : await problemIn(edit);
     if (problem && !(await ask({ problem }))) return false;

@@ -6,8 +6,9 @@ import { computed, onScopeDispose, type Ref, ref, shallowRef, type ShallowRef, w
 import { restAfterDrawing } from '../../../rpc/batch';
 import { useLiveOf } from '../../../rpc/live';
 import {
+  asEdited,
   asReadOf,
-  asTyped,
+  contentOf,
   decodedOf,
   type Draft,
   draftWith,
@@ -17,7 +18,7 @@ import {
   isOutdated,
   isReplaced,
   isUnchanged,
-  typed,
+  shownOf,
 } from '../drafts/drafts';
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
@@ -27,11 +28,12 @@ import { useStoppedCluster } from '../../../members/stopped';
 import { newSender, type Sender } from '../../../rpc/wire';
 import { useKeys } from '../view/store';
 import { decodedAhead } from '../../../values/decoded';
-import { autoMode, type ValueMode } from '../../../values/value-mode';
+import { autoMode, type ValueMode, type ValueText } from '../../../values/value-mode';
 import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceConflict, announceFailedWrite } from '../../../words/announce';
 import { useValueView, type ValueView } from '../value/value-view';
+import { type ChooseEncoding, encodeDraft, storedOf } from './encoding';
 import { encodeErrorText } from './value-check';
 
 /** What is known about a key: `absent` keeps its last state, if this window has seen it. */
@@ -60,8 +62,6 @@ export interface OpenKey {
   readonly outdated: Readonly<Ref<boolean>>;
   /** What the editor shows. */
   readonly view: ValueView;
-  /** The bytes of the edit, or of the key after its steps; null while the typed text is invalid. */
-  readonly bytes: Readonly<Ref<Uint8Array | null>>;
   readonly saving: Readonly<Ref<boolean>>;
   /** The sender of its saves. */
   readonly sender: Sender;
@@ -69,14 +69,15 @@ export interface OpenKey {
   readonly saveError: Readonly<ShallowRef<unknown>>;
   /** Why the edit does not fit its format, until the user types. */
   readonly misfit: Readonly<Ref<string | null>>;
-  /** The bytes to store for an edit; null when there are none, and `misfit` or `saveError` says why. */
-  readonly encode: (edit: Draft) => Promise<Uint8Array | null>;
+  /** The bytes to store for an edit; null when the user chose none, or `misfit` or `saveError` says why. */
+  readonly encode: (edit: Draft, choose: ChooseEncoding) => Promise<Uint8Array | null>;
   /** Replaces the unsaved edit. */
   readonly keep: (edit: Draft | null) => void;
   /** Makes these stored bytes an unsaved edit of the key as the user has seen it. */
   readonly load: (value: Uint8Array, seen: KeyValue | null) => void;
   readonly setMode: (mode: ValueMode) => void;
-  readonly type: (text: string) => void;
+  /** Takes the editor's new text. Only one that comes from "Format" changes the stored layout of JSON. */
+  readonly type: (text: string, by?: 'typing' | 'format') => void;
   /** Drops the unsaved edit, and takes back its save while that waits for a leader. */
   readonly discard: () => void;
   /** Turns the last value of a deleted key into an unsaved edit, to be saved as a new key. */
@@ -103,9 +104,6 @@ const QUICK_TO_DRAW = 2000;
 /** A larger value is not read again just because the watch has resumed: it would fill a narrow link. Bytes. */
 const QUICK_TO_READ = 16_384;
 
-const encodings = new WeakMap<Draft, Uint8Array>();
-/** The bytes to store for an edit, as far as they are known. */
-const storedOf = (edit: Draft) => (edit.decoded ? (encodings.get(edit) ?? null) : edit.bytes);
 /** Why the last save of an edit failed. The key says so again when it is reopened. */
 const saveErrors = new WeakMap<Draft, unknown>();
 
@@ -283,12 +281,10 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     );
   }
 
-  async function encode(edit: Draft): Promise<Uint8Array | null> {
-    if (!edit.decoded || !edit.bytes) return edit.bytes;
+  async function encode(edit: Draft, choose?: ChooseEncoding): Promise<Uint8Array | null> {
     try {
-      const answer = await engine.values.encode({ connection, key, ...edit.decoded, content: edit.bytes });
-      if ('value' in answer) encodings.set(edit, answer.value);
-      else misfit.value = encodeErrorText(edit, answer.mistake);
+      const mistake = await encodeDraft(connection, edit, choose);
+      if (mistake) misfit.value = encodeErrorText(edit, mistake);
     } catch (error) {
       saveError.value = error;
     }
@@ -355,15 +351,16 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     };
     state.value = { kind: 'there', now };
     renewed.value = null;
-    view.assume(now, sent.decoded?.steps ?? [], sent.bytes ?? NOTHING);
-    chosenMode.value = sent.mode;
+    view.assume(now, sent.decoded?.steps ?? [], contentOf(sent) ?? NOTHING);
+    if (sent.charset) view.showBy({ steps: [sent.charset], further: true });
+    else chosenMode.value = sent.mode;
     const after = draft.value;
-    if (after)
-      keys.keepDraft(
-        connection,
-        key,
-        after === sent ? null : typed(key, now, after.mode, after.text, decodedOf(view.now.value)),
-      );
+    if (!after) return;
+    const next =
+      after === sent
+        ? null
+        : edited(shownOf(after), key, now, after.mode, after.text, decodedOf(view.now.value));
+    keys.keepDraft(connection, key, next);
   }
 
   return {
@@ -376,7 +373,6 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       () => draft.value !== null && state.value.kind !== 'unread' && isOutdated(draft.value, current.value),
     ),
     view,
-    bytes: computed(() => (draft.value ? draft.value.bytes : (view.now.value?.content ?? null))),
     saving: isSaving,
     sender,
     saveError,
@@ -390,15 +386,16 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       if (changed && changed !== now) keys.keepDraft(connection, key, changed);
       if (!now || changed !== now) chosenMode.value = next;
     },
-    type(text) {
+    type(text, by) {
+      const before: ValueText = by === 'format' ? { text, as: 'exact' } : shown.value;
       const from = current.value && view.now.value;
       const { base, decoded } = draft.value ?? { base: from?.of ?? null, decoded: decodedOf(from) };
       renewed.value = null;
       // The old value is an edit, too, while a save is about to replace it or the present one is not known.
       const mayDiffer = isSaving.value || state.value.kind === 'unread';
       const next =
-        edited(shown.value, key, base, mode.value, text, decoded) ??
-        (mayDiffer ? asTyped(key, base, mode.value, text, decoded) : null);
+        edited(before, key, base, mode.value, text, decoded) ??
+        (mayDiffer ? asEdited(before, key, base, mode.value, text, decoded) : null);
       if (!next) chosenMode.value = mode.value;
       keep(next);
     },

@@ -68,3 +68,8 @@ it('on a slow link, the engine gets one text at a time, and then the newest', as
   expect(check.mock.calls.map(([{ text }]) => text)).toEqual(['a', 'abcd']);
   scope.stop();
 });
+
+it('JSON that begins with a byte order mark is told so', () => {
+  const { problem } = checkValue({ text: '\ufeff{"a": 1}', as: 'exact' }, 'json');
+  expect(problem?.named.detail).toContain('byte order mark');
+});

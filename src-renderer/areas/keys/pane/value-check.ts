@@ -1,4 +1,5 @@
 import { checkedLanguage, type Mistake } from '@shared/contract/values';
+import { repeatedName } from '@shared/values/json';
 import * as v from 'valibot';
 import { onScopeDispose, type Ref, shallowRef, watch } from 'vue';
 import { inTurn } from '../../../i18n/list';
@@ -29,7 +30,7 @@ const FINE: ValueCheck = { problem: null, laidOut: null };
 /** Malformed hex cannot be saved. Malformed JSON can, and is only flagged. */
 export function checkValue({ text, as }: ValueText, mode: ValueMode): ValueCheck {
   if (as === 'formatted') return { problem: null, laidOut: text };
-  if (as === 'escaped') return FINE;
+  if (as === 'escaped' || as === 'converted') return FINE;
   if (mode === 'hex') {
     const read = fromHex(text);
     if (read.ok) return FINE;
@@ -39,8 +40,24 @@ export function checkValue({ text, as }: ValueText, mode: ValueMode): ValueCheck
   }
   if (mode !== 'json' || text.trim() === '') return FINE;
   const read = formatJson(text);
-  if (read.ok) return { problem: null, laidOut: read.text === text ? null : read.text };
-  return { problem: invalid(text, mode, { at: read.at, detail: null }), laidOut: null };
+  if (!read.ok) return { problem: jsonProblem(text, read.at), laidOut: null };
+  // A formatted view can still be made the stored layout.
+  return {
+    problem: jsonProblem(text, null),
+    laidOut: read.text === text && as === 'exact' ? null : read.text,
+  };
+}
+
+const BOM = '\ufeff';
+
+/** What is wrong with a JSON text whose syntax error is `at`, or which has none. */
+function jsonProblem(text: string, at: number | null): Problem | null {
+  if (at !== null) {
+    const detail = text.startsWith(BOM) ? t('values.byteOrderMark') : null;
+    return invalid(text, 'json', { at, detail });
+  }
+  const repeated = repeatedName(text);
+  return repeated && invalid(text, 'json', { at: repeated.at, detail: repeated.name, repeated: true });
 }
 
 function detailOf({ detail, repeated }: Mistake): string {
@@ -71,8 +88,7 @@ async function checkInEngine(text: string, language: ValueMode, signal?: AbortSi
 /** Why a draft is not valid in its language; null when it is, or when it is empty. */
 export async function problemIn({ mode, text }: Draft): Promise<Problem | null> {
   if (mode !== 'json') return (await checkInEngine(text, mode)).problem;
-  const at = text.trim() === '' ? null : jsonMistake(text);
-  return at === null ? null : invalid(text, mode, { at, detail: null });
+  return text.trim() === '' ? null : jsonProblem(text, jsonMistake(text));
 }
 
 /** Says why an edit of a decoded value cannot be encoded. */

@@ -38,7 +38,7 @@ const notes = computed(() => {
 /** Formats that read all of some bytes, which may be chance. */
 const offers = computed(() => {
   const choices = isEdited || view.mode.value !== 'hex' ? [] : (now.value?.choices.at(-1) ?? []);
-  return choices.filter((name) => name === 'protobuf' || name === 'msgpack');
+  return choices.filter((name) => ['protobuf', 'msgpack', 'gbk', 'latin1'].includes(name));
 });
 const isHeldBack = computed(() => !isEdited && now.value?.stopped?.why === 'unasked');
 const dnsName = computed(() => now.value && dnsNameOf(now.value.of.key));

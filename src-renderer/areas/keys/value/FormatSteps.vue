@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { ChevronDown, ChevronRight } from '@lucide/vue';
+import { ChevronRight } from '@lucide/vue';
 import { checkedLanguage, type FormatName, MAX_STEPS } from '@shared/contract/values';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import type { MenuItem } from '../../../ui/overlays/menu';
-import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import { AUTOMATIC } from '../../../values/decoded';
 import { isText, type ValueMode } from '../../../values/value-mode';
+import ShowAsMenu from './ShowAsMenu.vue';
 import type { ValueView } from './value-view';
 
 /** The steps from the stored bytes to what is shown, each a way back, and the menu of other formats and languages. */
@@ -69,11 +69,5 @@ const backTo = (count: number) =>
       </UiButton>
     </li>
   </ol>
-  <UiMenu :label="t('values.showAs')" :items="items">
-    <template #trigger>
-      <UiButton size="sm" variant="ghost">
-        {{ t('values.showAs') }}<ChevronDown class="ml-1 inline size-3.5" aria-hidden="true" />
-      </UiButton>
-    </template>
-  </UiMenu>
+  <ShowAsMenu :items="items" />
 </template>

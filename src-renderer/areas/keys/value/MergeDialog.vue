@@ -1,16 +1,23 @@
 <script setup lang="ts">
 import { findClusterBreak } from '@marijn/find-cluster-break';
-import { computed, reactive } from 'vue';
+import { MASK } from '@shared/values/secrets';
+import { computed, shallowReactive } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import { merge, type MergePart } from '../../../ui/editor/merge';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDiff from '../../../ui/UiDiff.vue';
 import { formatNumber, shortened } from '../../../words/format';
+import { type Choice, type Conflict, mergeValues } from './merge-values';
 
 /** Merges two edits of one text. Asks about each place that both have changed, and writes nothing. */
-const { base, mine, theirs } = defineProps<{ base: string; mine: string; theirs: string }>();
+const { base, mine, theirs, isMasked } = defineProps<{
+  base: string;
+  mine: string;
+  theirs: string;
+  /** Whether the texts have secrets that must not be shown. The slot offers to show them. */
+  isMasked?: boolean;
+}>();
 const emit = defineEmits<{ merged: [text: string]; close: [] }>();
 
 /** Conflicts that are shown beyond those that are decided, and the characters shown of each side. */
@@ -18,28 +25,29 @@ const [AHEAD, SHOWN] = [20, 4000];
 /** Characters that are shown before a first difference. */
 const CONTEXT = 100;
 const SIDES = ['theirs', 'mine'] as const;
-const options = [...SIDES, 'both' as const].map((value) => ({
-  value,
-  label: t(`values.merge.sides.${value}`),
-}));
 
-const parts = merge(base, mine, theirs);
-const conflicts = parts.filter((part) => 'mine' in part);
-const choices = reactive(new Map<MergePart, string>());
+const merge = mergeValues({ base, mine, theirs });
+const { conflicts } = merge;
+const choices = shallowReactive(new Map<Conflict, Choice>());
+const result = computed(() => merge.result(choices));
 
-function linesOf(part: MergePart): readonly string[] {
-  if ('lines' in part) return part.lines;
-  const choice = choices.get(part);
-  return SIDES.flatMap((side) => (choice === side || choice === 'both' ? part[side] : []));
+const optionsOf = ({ allowsBoth }: Conflict) =>
+  (allowsBoth ? [...SIDES, 'both' as const] : SIDES).map((value) => ({
+    value,
+    label: t(`values.merge.sides.${value}`),
+  }));
+function choose(conflict: Conflict, name: string): void {
+  const chosen = optionsOf(conflict).find(({ value }) => value === name);
+  if (chosen) choices.set(conflict, chosen.value);
 }
-const result = computed(() => parts.flatMap(linesOf).join('\n'));
 
 /** Non-ASCII text can take quadratic time to lay out; see `shortened`. */
 const shownOfSlow = Math.floor(SHOWN / Math.sqrt(Math.min(conflicts.length, AHEAD)));
 
 /** After a long common start, it begins shortly before the first difference. */
-function excerpt(part: (typeof conflicts)[number], side: (typeof SIDES)[number]): string {
+function excerpt(part: Conflict, side: (typeof SIDES)[number]): string {
   if (part[side].length === 0) return t('values.merge.deleted');
+  if (isMasked) return MASK;
   const texts = { theirs: part.theirs.join('\n'), mine: part.mine.join('\n') };
   const shown = /\P{ASCII}/u.test(texts.theirs + texts.mine) ? shownOfSlow : SHOWN;
   let same = 0;
@@ -60,11 +68,12 @@ function excerpt(part: (typeof conflicts)[number], side: (typeof SIDES)[number])
     :description="t('values.merge.text', { n: formatNumber(conflicts.length) }, conflicts.length)"
     @update:open="emit('close')"
   >
+    <div class="mb-2 empty:hidden"><slot /></div>
     <div
       v-if="conflicts.length === 0"
       class="flex max-h-[calc(var(--window-height)-270px)] min-h-16 flex-col"
     >
-      <UiDiff :before="base" :after="result" />
+      <UiDiff v-if="!isMasked" :before="merge.base" :after="result" />
     </div>
     <ol v-else class="flex flex-col gap-4">
       <li
@@ -72,6 +81,7 @@ function excerpt(part: (typeof conflicts)[number], side: (typeof SIDES)[number])
         :key="at"
         class="grid grid-cols-2 gap-2"
       >
+        <p v-if="part.path" class="col-span-2 font-mono text-xs break-all">{{ part.path }}</p>
         <div v-for="side in SIDES" :key="side" class="rounded-md border border-line bg-sunken p-2">
           <p class="text-xs text-ink-muted">{{ t(`values.merge.sides.${side}`) }}</p>
           <pre class="font-mono text-xs break-all whitespace-pre-wrap select-text">{{
@@ -80,9 +90,9 @@ function excerpt(part: (typeof conflicts)[number], side: (typeof SIDES)[number])
         </div>
         <UiSegmented
           :model-value="choices.get(part) ?? ''"
-          :options="options"
+          :options="optionsOf(part)"
           :label="t('values.merge.conflict', { n: formatNumber(at + 1) })"
-          @update:model-value="choices.set(part, $event)"
+          @update:model-value="choose(part, $event)"
         />
       </li>
     </ol>

@@ -2,9 +2,10 @@ import type { WatchEvent } from '@shared/contract/watch';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, vi } from 'vitest';
+import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import type { copyText } from '../../../ui/clipboard';
 import { toasts } from '../../../ui/overlays/toast';
-import { withoutFormats } from '../../../values/decoded.fixture';
+import { undecoded, withoutFormats } from '../../../values/decoded.fixture';
 import EventValue from './EventValue.vue';
 
 const clipboard = vi.hoisted(() => vi.fn<typeof copyText>());
@@ -14,7 +15,7 @@ vi.mock('../../../ui/clipboard', () => ({ copyText: clipboard }));
 enableAutoUnmount(afterEach);
 withoutFormats();
 
-it('a binary value is copied as hex, as in Keys, and the toast says so', async () => {
+async function copy(): Promise<void> {
   setActivePinia(createPinia());
   clipboard.mockResolvedValue(true);
   const event: WatchEvent = {
@@ -35,6 +36,17 @@ it('a binary value is copied as hex, as in Keys, and the toast says so', async (
   });
   await wrapper.get('[aria-label="Copy value"]').trigger('click');
   await flushPromises();
-  expect(clipboard.mock.calls).toEqual([['ff']]);
+}
+
+it('a compressed value is copied as its content, which is what the editor of its key takes', async () => {
+  const content = new TextEncoder().encode('{"a":1}');
+  fakeEngine.values.decode.mockResolvedValue({ ...undecoded, steps: ['gzip'], content });
+  await copy();
+  expect(clipboard).toHaveBeenLastCalledWith('{"a":1}');
+});
+
+it('a binary value is copied as hex, as in Keys, and the toast says so', async () => {
+  await copy();
+  expect(clipboard).toHaveBeenLastCalledWith('ff');
   expect(toasts.value.at(-1)?.title).toBe('Value copied as hex');
 });

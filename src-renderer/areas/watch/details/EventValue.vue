@@ -13,7 +13,7 @@ import { autoMode, showValue, type ValueMode } from '../../../values/value-mode'
 import { AUTOMATIC, type Route, useDecoded } from '../../../values/decoded';
 import { stoppedText } from '../../../values/stopped-text';
 import { maskedText } from '../../../values/masked';
-import { copyValue, copyWholeKey } from '../../../values/copy';
+import { copyDecoded, copyWholeKey } from '../../../values/copy';
 
 /** The value of a change: the new value, as a diff or in full; for a deletion, the deleted value. Hex shows the stored bytes, and the other views what they decode to. */
 const { connection, event, withPrevious } = defineProps<{
@@ -126,7 +126,7 @@ const title = computed(() => t(`watch.details.valueOf.${event.change}`));
         :icon="Copy"
         size="sm"
         :label="t('watch.details.copyValue')"
-        @click="copyValue(value)"
+        @click="copyDecoded(connection, event.key, value)"
       />
     </div>
     <p v-if="event.change !== 'created' && event.previous === null" class="px-3 py-1 text-sm text-ink-muted">
