@@ -68,7 +68,7 @@ export class CommandLog implements Recorder {
       area,
       command,
       // A slice would keep the whole line in memory.
-      start: structuredClone(shellLine(masked(command)).line.slice(0, START)),
+      start: structuredClone(shellLine(withoutLargeParts(masked(whole))).line.slice(0, START)),
       failure,
       ...line,
       size: sizeOf(command) + 2 * line.line.length,

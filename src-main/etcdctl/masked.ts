@@ -1,39 +1,45 @@
 import { fromText } from '@shared/bytes';
-import { MASK, maskStored } from '@shared/values/secrets';
+import { MASK } from '@shared/values/secrets';
 import type { EtcdctlCommand } from '../base/etcdctl/recorder';
+import { maskedStart, NO_KEY } from '../base/secrets/verdict';
 import { bytesOf } from './quote';
 
-/** How much of a value is searched for secrets; a row shows far less. Bytes. */
-const SEARCHED = 4096;
-/** A Go string literal, as in the text of a transaction. A cut text may end inside its last one. */
-const LITERAL = /"([^"\\]*(?:\\.[^"\\]*)*)(?:"|\\?$)/g;
-/** What a cut leaves of an escape. */
-const CUT_ESCAPE = /\\x.?$/;
+/** How much of a transaction is read, after masking; a row shows far less. Characters. */
+const MAX_SHOWN = 2000;
+/** A Go string literal, as in the text of a transaction. */
+const LITERAL = /"([^"\\]*(?:\\.[^"\\]*)*)"/g;
+/** The lines of a transaction that have a key and then its value. */
+const HAS_VALUE = /^(?:put|val)/;
 
-/** The command as a screen may show it: a value with a secret in it is hidden whole. */
+/** The start of a command as a screen may show it: a value with a secret in it is hidden whole. */
 export function masked({ args = [], stdin, ...rest }: EtcdctlCommand): EtcdctlCommand {
-  const isCut = rest.caveat === 'cut';
-  const hide = (word: string | Uint8Array) => (hasSecret(word, isCut) ? MASK : word);
-  const hidden = { ...rest, args: args.map(hide) };
+  const key = rest.words[0] === 'put' ? bytesOf(args[0] ?? '') : NO_KEY;
+  const hide = (word: string | Uint8Array, of: Uint8Array) => (hasSecret(of, bytesOf(word)) ? MASK : word);
+  const hidden = { ...rest, args: args.map((arg, at) => hide(arg, at === 0 ? NO_KEY : key)) };
   if (stdin === undefined) return hidden;
-  if (typeof stdin !== 'string') return { ...hidden, stdin: hide(stdin) };
-  return {
-    ...hidden,
-    stdin: stdin.replace(LITERAL, (word, inside: string) =>
-      hasSecret(unquoted(inside), isCut) ? `"${MASK}"` : word,
-    ),
-  };
+  return { ...hidden, stdin: typeof stdin === 'string' ? maskedLines(stdin) : hide(stdin, key) };
 }
 
-function hasSecret(word: string | Uint8Array, isCut: boolean): boolean {
-  const bytes = bytesOf(word);
-  const start = Buffer.from(bytes.subarray(0, SEARCHED)).toString();
-  return maskStored(start, isCut || bytes.length > SEARCHED) !== start;
+function hasSecret(key: Uint8Array, value: Uint8Array): boolean {
+  return maskedStart(key, value) !== null;
 }
 
-function unquoted(inside: string): string | Uint8Array {
-  const text = inside.replaceAll('\\"', '"');
-  const whole = fromText(text);
-  const read = whole.ok ? whole : fromText(text.replace(CUT_ESCAPE, ''));
-  return read.ok ? read.bytes : inside;
+function maskedLines(text: string): string {
+  let shown = '';
+  for (const line of text.split(/(?<=\n)/)) {
+    if (shown.length > MAX_SHOWN) break;
+    let key: Uint8Array = NO_KEY;
+    shown += line.replace(LITERAL, (literal, inside: string) => {
+      const bytes = unquoted(inside);
+      const isHidden = hasSecret(key, bytes);
+      if (HAS_VALUE.test(line)) key = bytes;
+      return isHidden ? `"${MASK}"` : literal;
+    });
+  }
+  return shown;
+}
+
+function unquoted(inside: string): Uint8Array {
+  const read = fromText(inside.replaceAll('\\"', '"'));
+  return read.ok ? read.bytes : bytesOf(inside);
 }

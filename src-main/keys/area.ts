@@ -5,6 +5,7 @@ import { Failure } from '../base/failure';
 import { LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/etcdctl/recorder';
+import { maskedValue } from '../base/secrets/verdict';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { closing, ListViews, serveLive } from '../rpc/streams';
@@ -83,9 +84,10 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
     remove: os.remove.handler(({ input: { connection, key, guard }, signal }) =>
       keys.remove(connection, key, guard, signal),
     ),
-    readSubtree: os.readSubtree.handler(({ input, signal }) =>
-      keys.readSubtree(input.connection, input.prefix, signal),
-    ),
+    readSubtree: os.readSubtree.handler(async ({ input, signal }) => {
+      const all = await keys.readSubtree(input.connection, input.prefix, signal);
+      return all?.map((kv) => (maskedValue(kv.key, kv.value) === null ? kv : { ...kv, hasSecrets: true })) ?? null;
+    }),
     writeSubtree: os.writeSubtree.handler(({ input: { connection, ...edit }, signal }) =>
       keys.writeSubtree(connection, edit, signal),
     ),

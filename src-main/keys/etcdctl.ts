@@ -8,9 +8,11 @@ import type {
   PrefixRemovalScope,
 } from '@shared/contract/keys';
 import { signedLeaseId } from '@shared/lease-id';
+import { MASK } from '@shared/values/secrets';
 import { valueForLog } from '../base/bytes/truncate';
 import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { operation, quoted } from '../base/etcdctl/txn-text';
+import { maskedStart } from '../base/secrets/verdict';
 import { rangesOf } from './folder';
 import { END } from './source/source';
 
@@ -73,8 +75,10 @@ function onFolder(word: 'get' | 'del', flags: readonly string[], folder: KeyFold
 /** A large value is cut, see `valueForLog`; the command then says that it cannot be run. */
 export function putCommand({ value, ...action }: PutAction): EtcdctlCommand {
   const kept = valueForLog(value);
-  const command = putCommandWith({ ...action, value: kept.value });
-  return kept.isCut ? { ...command, caveat: 'cut' } : command;
+  if (!kept.isCut) return putCommandWith({ ...action, value });
+  // The start alone may not tell that it is secret.
+  const start = maskedStart(action.key, value) === null ? kept.value : Buffer.from(MASK);
+  return { ...putCommandWith({ ...action, value: start }), caveat: 'cut' };
 }
 
 function putCommandWith({ key, value, lease, guard }: PutAction): EtcdctlCommand {

@@ -74,6 +74,8 @@ export const keysStatus = v.object({
       v.object({ kind: v.literal('other-history'), from: decimal, to: decimal, at: v.string() }),
       /** Another cluster answers at the same addresses. */
       v.object({ kind: v.literal('other-cluster'), at: v.string() }),
+      /** All endpoints were lost for a time, in which the cluster may have been restored. */
+      v.object({ kind: v.literal('outage'), at: v.string() }),
       /** A user asked for it, or the connection was changed. Nothing that is known of a key need be true any more. */
       v.object({ kind: v.literal('reloaded'), at: v.string() }),
     ]),
@@ -237,7 +239,7 @@ export type KeyFolder = v.InferOutput<typeof keyFolder>;
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
 
 /** A key of a folder that is edited as a whole. Its epoch lets a save notice a restore, even if it only adds keys. */
-const subtreeKey = v.object({ ...keyValue.entries, ...readFrom.entries });
+const subtreeKey = v.object({ ...keyValue.entries, ...readFrom.entries, hasSecrets: v.optional(v.boolean()) });
 export type SubtreeKey = v.InferOutput<typeof subtreeKey>;
 
 /** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key; `read` is the old value. */
@@ -354,6 +356,8 @@ export const keys = {
         clusterId,
         decoded: v.optional(decodedValue),
         ticket: v.optional(v.string()),
+        /** With `decode` and without `decoded`: the stored value with its secrets masked; absent when it has none. */
+        masked: v.optional(v.string()),
       }),
     ),
   /**

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { emptyQuery, searchBounds, type SearchHit, type SearchQuery } from '@shared/contract/search';
+import { isNamedSecret } from '../../base/secrets/verdict';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/client/client';
@@ -93,7 +94,10 @@ async function snippetsOf(
     const snippet = inStored.get(index)?.snippet;
     if (snippet) snippets[at] = inContents.get(index)?.hasSecrets ? 'masked' : snippet;
   }
-  return snippets;
+  return kvs.map(({ key, value }, at) => {
+    const snippet = snippets[at] ?? null;
+    return snippet && isNamedSecret(key, value) ? 'masked' : snippet;
+  });
 }
 
 function storedOf({ value, modRevision, lease }: KeyValue): SearchHit['stored'] {

@@ -1,9 +1,9 @@
 import { isAscii } from 'node:buffer';
 import { createContext, Script } from 'node:vm';
 import type { SearchPattern, Snippet } from '@shared/contract/search';
-import { maskStored } from '@shared/values/secrets';
 import { asBuffer } from '../../base/bytes/buffer';
 import type { Found } from '../../base/search/needle';
+import { maskBytes } from '../../base/secrets/mask';
 import { canBeSlow, finderOf } from './pattern';
 
 /** Keys or values to search, end to end: one buffer reaches a thread much faster than thousands. */
@@ -61,9 +61,8 @@ export function matchBatch(batch: Batch): BatchMatch[] | null {
 
 /** A value without its secrets; null when it has none. */
 function maskedOf(value: Uint8Array): Uint8Array | null {
-  const text = asBuffer(value).toString();
-  const masked = maskStored(text, false);
-  return masked === text ? null : Buffer.from(masked);
+  const masked = maskBytes(asBuffer(value));
+  return masked === null ? null : Buffer.from(masked);
 }
 
 function snippetOf(value: Uint8Array, { from, to }: Found): Snippet {

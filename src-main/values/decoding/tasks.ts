@@ -6,11 +6,14 @@ import {
   MAX_DECODED,
   MAX_UNASKED,
   type Obstacle,
+  type ValueFact,
   type ValuePreview,
 } from '@shared/contract/values';
+import { MASK } from '@shared/values/secrets';
 import { asBuffer } from '../../base/bytes/buffer';
+import { maskedValue, NO_KEY } from '../../base/secrets/verdict';
 import type { Context } from '../format/format';
-import { fieldsAt, previewOf } from '../format/preview';
+import { fieldsAt, judgedKey, previewOf, textOf } from '../format/preview';
 import { check } from '../languages/languages';
 import { compile } from '../schemas/compile';
 import { obstacleOf, wrap } from './saving';
@@ -19,6 +22,7 @@ import { formats } from './table';
 
 /** A value with what is known about its key. */
 export interface Subject extends Context {
+  readonly key?: Uint8Array;
   readonly value: Uint8Array;
 }
 interface Stepped extends Subject {
@@ -45,11 +49,25 @@ function heldBack(unwrapped: Unwrapped): Unwrapped {
   return { steps: [], content: first.from, stopped: { format: first.name, why: 'unasked' } };
 }
 
+/** `shown` without its secrets; null when it has none. In any other form than the one that was `found`, a secret hides all of it. */
+function maskedOf(shown: Buffer, { content }: Unwrapped, fact: ValueFact | null, key: Uint8Array = NO_KEY): string | null {
+  const judged = judgedKey(key, fact);
+  const isSecret = fact?.is === 'object' && fact.kind === 'Secret';
+  const masked = maskedValue(judged, content) ?? (isSecret ? MASK : null);
+  if (shown.equals(content)) return masked;
+  if (masked !== null) return MASK;
+  // A format that the user chose may bring out more. Binary bytes would only be judged by their words again.
+  return textOf(shown) === null ? null : maskedValue(judged, shown);
+}
+
 function decode(subject: Stepped & Extent): DecodedValue {
   const isAsFound = subject.further && subject.steps.length === 0;
   const unwrapped = asked(subject, subject.further);
   const { steps, content, stopped } = subject.anySize ? unwrapped : heldBack(unwrapped);
   const language = steps.at(-1)?.format.language ?? null;
+  const automatic = isAsFound ? unwrapped : found(subject);
+  const fact = factOf(automatic, subject);
+  const masked = maskedOf(content, automatic, fact, subject.key);
   const choicesFor = (layer: Buffer) =>
     formatName.options.filter((name) =>
       layer.length > TRIED ? formats[name].detect(layer, subject) : 'to' in stepBy(name, layer, subject),
@@ -58,7 +76,8 @@ function decode(subject: Stepped & Extent): DecodedValue {
     steps: steps.map(({ name }) => name),
     content: steps.length > 0 ? content : null,
     language,
-    fact: factOf(isAsFound ? unwrapped : found(subject), subject),
+    fact,
+    ...(masked !== null && { masked }),
     choices: [...steps.map(({ from }) => choicesFor(from)), language ? [] : choicesFor(content)],
     readings: READINGS.flatMap((format) => {
       const step = stepBy(format, content, subject);
@@ -77,7 +96,7 @@ function encode(subject: Stepped & { readonly content: Uint8Array }): Encoded | 
 
 function preview(unwrapped: Unwrapped, subject: Subject): ValuePreview {
   const steps = unwrapped.steps.map(({ name }) => name);
-  return previewOf(unwrapped.content, steps, factOf(unwrapped, subject));
+  return previewOf(unwrapped.content, steps, factOf(unwrapped, subject), subject.key);
 }
 
 /** How long one list may keep the thread before others get their turn. Milliseconds. */
@@ -106,7 +125,7 @@ export const tasks = {
   compile,
   previews: (subjects: readonly Subject[]) => firstOf(subjects, preview),
   fields: ({ subjects, paths }: { subjects: readonly Subject[]; paths: readonly string[] }) =>
-    firstOf(subjects, ({ content }) => fieldsAt(paths)(content)),
+    firstOf(subjects, ({ content }, { key }) => fieldsAt(paths)(content, key)),
   contents: (subjects: readonly Subject[]): Uint8Array[] => firstOf(subjects, ({ content }) => content),
 };
 

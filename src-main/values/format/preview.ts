@@ -2,10 +2,11 @@ import { isUtf8 } from 'node:buffer';
 import type { FormatName, ValueFact, ValuePreview } from '@shared/contract/values';
 import { jsonOf } from '@shared/values/json';
 import { CONTROLS } from '@shared/values/plain';
-import { MASK, maskSecrets } from '@shared/values/secrets';
+import { MASK } from '@shared/values/secrets';
 import * as v from 'valibot';
 import { fieldOf, MAX_PARSED } from '../../base/search/json-field';
 import { truncated } from '../../base/bytes/truncate';
+import { maskedStart, maskedValue, NO_KEY } from '../../base/secrets/verdict';
 
 /** Characters of a preview, and the bytes of one in hex. */
 const [LINE, HEX_BYTES] = [200, 32];
@@ -35,16 +36,23 @@ export function objectInJson(content: Buffer): ValueFact | null {
 }
 
 /** What a list shows of a value that was decoded to `content`. */
-export function previewOf(content: Buffer, steps: FormatName[], fact: ValueFact | null): ValuePreview {
+export function previewOf(content: Buffer, steps: FormatName[], fact: ValueFact | null, key: Uint8Array = NO_KEY): ValuePreview {
   const isSecret = fact?.is === 'object' && fact.kind === 'Secret';
-  return { steps, fact, line: isSecret ? MASK : lineOf(content) };
+  const masked = isSecret ? MASK : maskedStart(judgedKey(key, fact), content);
+  const text = masked ?? textOf(content);
+  return { steps, fact, line: text === null ? hexLine(content) : lineOf(text) };
+}
+
+/** The key whose name counts for a decoded value. What Kubernetes has encrypted decodes only to a description. */
+export function judgedKey(key: Uint8Array, fact: ValueFact | null): Uint8Array {
+  return fact?.is === 'encrypted' ? NO_KEY : key;
 }
 
 /** The start of each JSON field of a content, with secrets masked; null for one that it lacks. */
-export function fieldsAt(paths: readonly string[]): (content: Buffer) => (string | null)[] {
+export function fieldsAt(paths: readonly string[]): (content: Buffer, key?: Uint8Array) => (string | null)[] {
   const readers = paths.map(fieldOf);
-  return (content) => {
-    const masked = Buffer.from(content.length > MAX_PARSED ? '' : maskSecrets(content.toString()));
+  return (content, key = NO_KEY) => {
+    const masked = Buffer.from(content.length > MAX_PARSED ? '' : (maskedValue(key, content) ?? content));
     return readers.map((read) => read(masked)).map((field) => field && truncated(field.toString()));
   };
 }
@@ -54,12 +62,8 @@ export function hexLine(bytes: Buffer): string {
   return bytes.toString('hex', 0, HEX_BYTES).replace(/..(?!$)/g, '$& ');
 }
 
-function lineOf(content: Buffer): string {
-  const text = textOf(content);
-  if (text === null) return hexLine(content);
-  const start = maskSecrets(text)
-    .trimStart()
-    .slice(0, 8 * LINE);
+function lineOf(text: string): string {
+  const start = text.trimStart().slice(0, 8 * LINE);
   // Copied, because a part of a string keeps all of it in memory.
   return Buffer.from(start.replace(/\s+/g, ' ').slice(0, LINE).trimEnd()).toString();
 }

@@ -3,11 +3,12 @@ import { type CutBytes, ROW_BYTES, type WatchEvent, type WatchRow } from '@share
 import { type KeyChangeKind, keyChanges } from '@shared/contract/watch-rules';
 import { Failure } from '../../base/failure';
 import { valueForWindow } from '../../base/bytes/truncate';
+import { maskedStart } from '../../base/secrets/verdict';
 import { hexId } from '../../etcd/ids';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
 
-/** A row for a window, with as much of keys and values as a row shows. Converts nothing to text. */
+/** A row for a window, with as much of keys and values as a row shows. Secrets are masked. */
 export function rowOf(seq: number, { chunk, index, marker }: Entry): WatchRow {
   const at = new Date(chunk.at(index)).toISOString();
   if (marker) return { kind: 'marker', seq, at, marker };
@@ -19,8 +20,8 @@ export function rowOf(seq: number, { chunk, index, marker }: Entry): WatchRow {
     revision: chunk.revision(index).toString(),
     change,
     key: cut(chunk.key(index)),
-    value: change === 'deleted' ? null : cut(chunk.value(index)),
-    previous: chunk.previousRevision(index) === null ? null : cut(chunk.previous(index)),
+    value: change === 'deleted' ? null : cutValue(chunk.key(index), chunk.value(index)),
+    previous: chunk.previousRevision(index) === null ? null : cutValue(chunk.key(index), chunk.previous(index)),
     lease: leaseText(chunk.lease(index)),
   };
 }
@@ -57,6 +58,12 @@ export function changeAt(what: number): KeyChangeKind {
 /** A copy of as many bytes as a row shows. */
 export function cut(bytes: Uint8Array): CutBytes {
   return { bytes: copy(bytes.subarray(0, ROW_BYTES)), size: bytes.length };
+}
+
+/** As `cut`, after the secrets are masked. The size is then that of the masked text. */
+function cutValue(key: Uint8Array, value: Uint8Array): CutBytes {
+  const masked = maskedStart(key, value);
+  return cut(masked === null ? value : Buffer.from(masked));
 }
 
 /** A plain copy, since the result may outlive the chunk. */

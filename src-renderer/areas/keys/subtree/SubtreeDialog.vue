@@ -2,7 +2,6 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { endingOf } from '@shared/delimiters';
-import { maskSecrets } from '@shared/values/secrets';
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { isShortcut, shortcutText } from '../../../actions/shortcut';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
@@ -53,7 +52,7 @@ onUnmounted(() => {
 
 const isRevealed = ref(false);
 const hasSecrets = computed(() =>
-  [...(base.value?.texts.values() ?? [])].some((each) => maskSecrets(each) !== each),
+  [...(base.value?.keys.values() ?? [])].some((each) => each.hasSecrets),
 );
 
 /** A text that names these keys; null when there are none. */
