@@ -50,6 +50,8 @@ const entry = v.object({
   name: v.string(),
   /** Only a configuration has its values here; the other patterns have their meaning. */
   value: v.string(),
+  /** `value` with its secrets masked; absent when it has none. */
+  masked: v.optional(v.string()),
   ...meaning.entries,
   createRevision: v.string(),
   modRevision: v.string(),
@@ -72,6 +74,9 @@ const change = v.object({
       service: v.string(),
       before: v.nullable(v.string()),
       after: v.nullable(v.string()),
+      /** As `masked` of an entry. */
+      maskedBefore: v.optional(v.string()),
+      maskedAfter: v.optional(v.string()),
       /** The key's lease before the change, or null for none; absent when the lease did not change. */
       lease: v.nullish(v.string()),
     }),

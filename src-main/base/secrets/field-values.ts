@@ -25,14 +25,14 @@ export function matchAt(pattern: RegExp, text: string, at: number): string {
 
 const REST_OF_LINE = /[^\r\n]*/y;
 /** The indentation of a name that begins its line. */
-const LINE_START = /(?:^|\n)\uFEFF?([ \t]*(?:- +)*)(?:export +)?["']?$/;
+const LINE_START = /^\uFEFF?([ \t]*(?:- +)*)(?:export +)?["']?$/;
 const MAX_INDENT = 120;
 
 /** Masks the value of a field in JSON, YAML, TOML, XML, `.env` or a DSN. The text need not be valid, or complete. */
 export function maskValue(text: string, field: Field): Replacement {
   const { nameAt, separator, valueAt } = field;
   const before = text.slice(Math.max(nameAt - MAX_INDENT, 0), nameAt);
-  const indent = LINE_START.exec(before)?.[1]?.length;
+  const indent = LINE_START.exec(before.slice(before.lastIndexOf('\n') + 1))?.[1]?.length;
   if (separator.endsWith('>') && !separator.includes('=')) return plain(text, valueAt, ELEMENT_TEXT);
   const quote = matchAt(OPENING_QUOTE, text, valueAt);
   if (quote) return quoted(text, valueAt, quote);

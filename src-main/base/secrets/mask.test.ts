@@ -92,6 +92,7 @@ it.each([
   'secretName: db\npassword_file: /run/db\nautomountServiceAccountToken: true\nproxy_pass: http://a',
   '- serviceAccountToken:\n    expirationSeconds: 3607\n    path: token\n- secret:\n    secretName: db',
   '{"secret":{"secretName":"db","defaultMode":420}}',
+  '{"cert":"q83vEjRWeJCrze8SNFZ4kPw0=","a":"b"}',
   'Forgot your password? Ask for a token.',
   base64('{"replicas":3,"image":"shop"}'),
 ])('leaves %j as it is', (text) => {

@@ -82,10 +82,13 @@ const DER_PRIVATE_KEY = /^0(?:\x82..|\x81.|[^\x80-\xff])\x02\x01(?:\0[0\x02]|\x0
 const WORD_IN_BINARY =
   /passw(?:or)?d|passphrase|secret|token|api_?key|private[ _]?key|(?:pass|pwd) ?[=:] ?\w{3}|\w{3}:\/\/[\w.-]*:[!-~]{1,200}@/i;
 
+/** A binary format has a control character this early, as Git assumes too. Characters. */
+const SNIFFED = 8000;
+
 /** As `maskText`, for any bytes; null when they have no secret. What is not text is hidden whole. */
 export function maskBytes(bytes: Buffer, depth = 0): string | null {
   const text = isUtf8(bytes) ? bytes.toString() : null;
-  if (text !== null && !CONTROLS.test(text)) {
+  if (text !== null && !CONTROLS.test(text.slice(0, SNIFFED))) {
     const masked = maskText(text, depth);
     return masked === text ? null : masked;
   }

@@ -15,7 +15,7 @@ export const NO_KEY = new Uint8Array(0);
 export function isNamedSecret(key: Uint8Array, value: Uint8Array): boolean {
   if (!isSecretKey(view(key).toString('latin1'))) return false;
   const start = view(value).toString('latin1', 0, 256);
-  return !isFlag(start) && !/^k8s[\0:]|\bapiVersion"?:/.test(start);
+  return !isFlag(start) && !/^k8s[\0:]|\bapiVersion"?:/.test(start) && !hasSecretObject(start);
 }
 
 /** What is shown of a value until the user asks for its secrets; null when it has none. Reads all of it. */

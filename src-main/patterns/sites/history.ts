@@ -33,8 +33,8 @@ export class History {
     }
     const size = JSON.stringify(key).length;
     // Changes that were merged in the middle of a revision share it with the rest of that revision.
-    const { before, lease = key.lease } = change.keys.get(key.name) ?? key;
-    const merged = { ...key, before, lease };
+    const { before, maskedBefore, lease = key.lease } = change.keys.get(key.name) ?? key;
+    const merged = { ...key, before, maskedBefore, lease };
     if (isUnchanged(merged)) change.keys.delete(key.name);
     else change.keys.set(key.name, merged);
     change.size += size;

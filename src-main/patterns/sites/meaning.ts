@@ -2,8 +2,8 @@ import { toText } from '@shared/bytes';
 import type { Meaning } from '@shared/contract/patterns';
 import type { Pattern } from '@shared/contract/playground';
 import { jsonOf } from '@shared/values/json';
-import { maskSecrets, maskStored } from '@shared/values/secrets';
 import * as v from 'valibot';
+import { maskedStart } from '../../base/secrets/verdict';
 import { kubernetesLease } from './kubernetes-lease';
 
 /** No registration is larger. Bytes. */
@@ -31,7 +31,9 @@ export function jsonIn(value: Uint8Array): unknown {
 export function meaningOf(pattern: Pattern, key: string, value: Uint8Array): Meaning {
   const parts = key.split('/');
   const [folder, last] = [parts.at(-2) ?? '', parts.at(-1) ?? ''];
-  const safe = withoutSecrets(value);
+  // A secret is not recognised any more once it is escaped or flattened.
+  const masked = pattern === 'config' ? null : maskedStart(Buffer.from(key), value);
+  const safe = masked === null ? value : Buffer.from(masked);
   const text = toText(safe.subarray(0, MAX_READ_BYTES));
   const { service, who, metadata, term } = {
     service: folder,
@@ -42,13 +44,6 @@ export function meaningOf(pattern: Pattern, key: string, value: Uint8Array): Mea
     ...(value.length <= MAX_READ_BYTES && kubernetesLease(value)),
   };
   return { service: shown(service), who: shown(who), metadata: shown(metadata), term };
-}
-
-/** A Secret is not recognised any more once it is escaped or flattened. */
-function withoutSecrets(value: Uint8Array): Uint8Array {
-  const start = Buffer.from(value.subarray(0, MAX_READ_BYTES)).toString();
-  const masked = maskStored(start, value.length > MAX_READ_BYTES);
-  return masked === start ? value : Buffer.from(masked);
 }
 
 function instanceOf(json: unknown, parts: readonly string[]): Partial<Meaning> {
@@ -79,6 +74,5 @@ function pairsOf(json: unknown): string {
 }
 
 function shown(text: string): string {
-  const masked = maskSecrets(text.slice(0, MAX_READ_BYTES));
-  return masked.length > MAX_LENGTH ? `${masked.slice(0, MAX_LENGTH)}…` : masked;
+  return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }

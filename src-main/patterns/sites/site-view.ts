@@ -3,6 +3,7 @@ import { isSingleKey, type Site, type SiteEntry, type SiteState } from '@shared/
 import type { Disposable } from '../../base/lifecycle';
 import { type Live, LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
+import { maskedValue } from '../../base/secrets/verdict';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/client/client';
@@ -165,6 +166,8 @@ export class SiteView implements Disposable {
       service,
       before: before?.[part] ?? null,
       after: after?.[part] ?? null,
+      maskedBefore: before?.masked,
+      maskedAfter: after?.masked,
       lease: isConfig && before?.lease !== after?.lease ? before?.lease : undefined,
     });
   }
@@ -176,9 +179,11 @@ export class SiteView implements Disposable {
   #entryOf(key: string, kv: KeyValue, since: number | null, writtenAt: number | null): SiteEntry {
     const { pattern } = this.#site;
     const { term, ...meaning } = meaningOf(pattern, key, kv.value);
+    const masked = pattern === 'config' ? maskedValue(kv.key, kv.value) : null;
     return {
       name: toText(kv.key.subarray(this.#prefixBytes)),
       value: pattern === 'config' ? toText(kv.value) : '',
+      ...(masked !== null && { masked: toText(Buffer.from(masked)) }),
       ...meaning,
       term: term && this.#terms.byOurClock(term, this.#entries.get(key)?.term ?? null, writtenAt),
       createRevision: String(kv.createRevision),

@@ -6,7 +6,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import KeyText from '../../values/KeyText.vue';
 import { formatClockMs, formatNumber } from '../../words/format';
-import { inlineDiff, type Piece, shortText, shortValue } from './event-text';
+import { inlineDiff, type Piece, shortText } from './event-text';
 import type { EventColumn } from './columns';
 import { markerText } from './marker-text';
 
@@ -41,10 +41,10 @@ const value = computed(() => (event.value ? valuePieces(event.value) : []));
 
 /** The new value as a diff to the previous one; for a deletion, the deleted value. */
 function valuePieces({ value: now, previous }: EventRow): readonly Piece[] {
-  if (now === null) return previous ? [{ kind: 'removed', text: shortValue(previous) }] : [];
+  if (now === null) return previous ? [{ kind: 'removed', text: shortText(previous) }] : [];
   return previous
-    ? inlineDiff(shortValue(previous), shortValue(now))
-    : [{ kind: 'same', text: shortValue(now) }];
+    ? inlineDiff(shortText(previous), shortText(now))
+    : [{ kind: 'same', text: shortText(now) }];
 }
 
 /** Whether there was a previous value that a compaction removed before the change arrived. */

@@ -5,7 +5,7 @@ import { type ListColumns, useColumns } from '../../lists/columns';
 import type { CopiedCell } from '../../lists/copies';
 import type { Column } from '../../ui/list/columns';
 import { formatClockMs, formatNumber } from '../../words/format';
-import { shortText, shortValue } from './event-text';
+import { shortText } from './event-text';
 import { markerText } from './marker-text';
 
 export const eventColumns = ['time', 'revision', 'change', 'key', 'value', 'lease'] as const;
@@ -42,7 +42,7 @@ function cellOfEvent(row: EventRow, column: Exclude<EventColumn, 'time'>): Copie
     case 'key':
       return { text: shortText(row.key) };
     case 'value':
-      return row.value === null ? { text: '', value: null } : { text: shortValue(row.value) };
+      return row.value === null ? { text: '', value: null } : { text: shortText(row.value) };
     case 'lease':
       return row.lease === null ? { text: '', value: null } : { text: leaseText(row.lease) };
   }

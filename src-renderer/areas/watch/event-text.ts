@@ -1,6 +1,5 @@
 import { toText } from '@shared/bytes';
 import type { CutBytes } from '@shared/contract/watch';
-import { MASK, maskStored } from '@shared/values/secrets';
 
 /** Bytes of a key or a value that a row draws: more never fits. */
 const DRAWN = 300;
@@ -11,17 +10,6 @@ const CONTEXT = 20;
 export function shortText({ bytes, size }: CutBytes): string {
   const drawn = wholeCharacters(bytes, DRAWN);
   return drawn.length < size ? `${toText(drawn)}…` : toText(drawn);
-}
-
-/** A value in a row, with its secrets masked. */
-export function shortValue(value: CutBytes): string {
-  const text = new TextDecoder().decode(value.bytes);
-  const missing = value.size - value.bytes.length;
-  const masked = maskStored(text, missing > 0);
-  if (masked === MASK) return MASK;
-  if (masked === text) return shortText(value);
-  const bytes = new TextEncoder().encode(masked);
-  return shortText({ bytes, size: bytes.length + missing });
 }
 
 /** At most the first `max` bytes, without half a character at the end. */
