@@ -7,7 +7,11 @@ it.each([
   ['a URL', 'k', Buffer.from('{"db": "postgres://u:hunter2@h/db"}')],
   ['a Secret in protobuf', 'k', Buffer.from('k8s\x00\x0a\x0c\x0a\x02v1\x12\x06Secret hunter2')],
   ['a field in gzip', 'k', gzipSync('token: hunter2')],
-  ['a long Secret whose kind comes last', 'k', Buffer.from(`data:\n  a: ${'b'.repeat(70_000)}\nkind: Secret`)],
+  [
+    'a long Secret whose kind comes last',
+    'k',
+    Buffer.from(`data:\n  a: ${'b'.repeat(70_000)}\nkind: Secret`),
+  ],
   ['the value of a key that is named like a secret', '/db/password', Buffer.from('hunter2')],
 ])('a put and a transaction hide %s', (_, key, value) => {
   const args = [Buffer.from(key), value];

@@ -86,7 +86,9 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
     ),
     readSubtree: os.readSubtree.handler(async ({ input, signal }) => {
       const all = await keys.readSubtree(input.connection, input.prefix, signal);
-      return all?.map((kv) => (maskedValue(kv.key, kv.value) === null ? kv : { ...kv, hasSecrets: true })) ?? null;
+      return (
+        all?.map((kv) => (maskedValue(kv.key, kv.value) === null ? kv : { ...kv, hasSecrets: true })) ?? null
+      );
     }),
     writeSubtree: os.writeSubtree.handler(({ input: { connection, ...edit }, signal }) =>
       keys.writeSubtree(connection, edit, signal),

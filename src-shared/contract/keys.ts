@@ -239,7 +239,11 @@ export type KeyFolder = v.InferOutput<typeof keyFolder>;
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
 
 /** A key of a folder that is edited as a whole. Its epoch lets a save notice a restore, even if it only adds keys. */
-const subtreeKey = v.object({ ...keyValue.entries, ...readFrom.entries, hasSecrets: v.optional(v.boolean()) });
+const subtreeKey = v.object({
+  ...keyValue.entries,
+  ...readFrom.entries,
+  hasSecrets: v.optional(v.boolean()),
+});
 export type SubtreeKey = v.InferOutput<typeof subtreeKey>;
 
 /** A null `value` deletes the key. `modRevision` is the one that was read, or 0 for a new key; `read` is the old value. */

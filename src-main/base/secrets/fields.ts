@@ -38,7 +38,8 @@ export function maskFields(text: string, isSecretObject: boolean): string {
     if (!separator || !(hidesAll || isSecretName(name))) continue;
     const valueAt = nameEnd + separator.length;
     // In `redis://token:abc@host` the name is that of a user, and in `secrets:2379` that of a host.
-    if (separator === ':' && /\S/.test(text.charAt(valueAt)) && /[/@]/.test(text.charAt(nameAt - 1))) continue;
+    if (separator === ':' && /\S/.test(text.charAt(valueAt)) && /[/@]/.test(text.charAt(nameAt - 1)))
+      continue;
     // Random base64 has "pw" in it, and ends in "=".
     if (hint[0].length === 2 && /^[a-z\d+/]{20}=/i.test(text.slice(nameEnd - 20, valueAt))) continue;
     if (++count > MAX_FIELDS) return MASK;

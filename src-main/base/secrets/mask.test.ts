@@ -47,7 +47,11 @@ const SHAPES = [
   ['a Secret with tags and anchors', 'kind: !!str Secret\ndata: &d\n  x1: hunter2\ntype: a', 'type: a'],
   ['a Secret in a string', JSON.stringify({ manifest: SECRET, n: 1 }), '"n":1'],
   ['a Secret in a block of YAML', `n: 1\nmanifest: |\n${SECRET.replace(/^/gm, '  ')}`, 'n: 1'],
-  ['JSON in a string in a string', JSON.stringify([JSON.stringify([JSON.stringify({ token: 'hunter2' })])]), 'token'],
+  [
+    'JSON in a string in a string',
+    JSON.stringify([JSON.stringify([JSON.stringify({ token: 'hunter2' })])]),
+    'token',
+  ],
   ['Secrets on lines of JSON', '{"kind":"Secret","data":{"x1":"hunter2"}}\n'.repeat(2), '"x1"'],
   ['a field in JSON', '{"user":"app","dbPassword": "a\\"hunter2","port":1}', '"port":1'],
   ['a list in JSON', '{"tokens":["hunter2",{"a":"hunter2"}],"port":1}', '"port":1'],

@@ -41,12 +41,15 @@ const MAX_GROWTH = 80_000;
  */
 export function maskText(text: string, depth = 0): string {
   if (depth > MAX_DEPTH) return MASK;
-  const isSecretObject = hasSecretObject(text) || (depth > 0 && DATA_FIRST.test(text) && !text.includes('ConfigMap'));
+  const isSecretObject =
+    hasSecretObject(text) || (depth > 0 && DATA_FIRST.test(text) && !text.includes('ConfigMap'));
   if (isSecretObject && ALIASED_DATA.test(text)) return MASK;
   let masked = text.includes('\\') ? text.replace(STRING, (string) => maskString(string, depth)) : text;
   if (masked.includes('PRIVATE KEY')) masked = masked.replace(PRIVATE_KEY, `$1${MASK}`);
   if (masked.includes('@')) masked = maskAddresses(masked);
-  masked = maskFields(masked, isSecretObject).replace(BASE64, (word) => (hidesSecret(word, depth) ? MASK : word));
+  masked = maskFields(masked, isSecretObject).replace(BASE64, (word) =>
+    hidesSecret(word, depth) ? MASK : word,
+  );
   return masked.length - text.length > MAX_GROWTH ? MASK : masked;
 }
 
@@ -56,7 +59,9 @@ export function hasSecretObject(text: string): boolean {
 }
 
 function maskAddresses(text: string): string {
-  const patterns = /@(?:tcp|unix)\(/.test(text) ? [...PASSWORDS_IN_ADDRESSES, BEFORE_TCP] : PASSWORDS_IN_ADDRESSES;
+  const patterns = /@(?:tcp|unix)\(/.test(text)
+    ? [...PASSWORDS_IN_ADDRESSES, BEFORE_TCP]
+    : PASSWORDS_IN_ADDRESSES;
   return patterns.reduce((masked, pattern) => masked.replace(pattern, `$1${MASK}`), text);
 }
 

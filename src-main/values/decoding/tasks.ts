@@ -50,7 +50,12 @@ function heldBack(unwrapped: Unwrapped): Unwrapped {
 }
 
 /** `shown` without its secrets; null when it has none. In any other form than the one that was `found`, a secret hides all of it. */
-function maskedOf(shown: Buffer, { content }: Unwrapped, fact: ValueFact | null, key: Uint8Array = NO_KEY): string | null {
+function maskedOf(
+  shown: Buffer,
+  { content }: Unwrapped,
+  fact: ValueFact | null,
+  key: Uint8Array = NO_KEY,
+): string | null {
   const judged = judgedKey(key, fact);
   const isSecret = fact?.is === 'object' && fact.kind === 'Secret';
   const masked = maskedValue(judged, content) ?? (isSecret ? MASK : null);

@@ -36,7 +36,12 @@ export function objectInJson(content: Buffer): ValueFact | null {
 }
 
 /** What a list shows of a value that was decoded to `content`. */
-export function previewOf(content: Buffer, steps: FormatName[], fact: ValueFact | null, key: Uint8Array = NO_KEY): ValuePreview {
+export function previewOf(
+  content: Buffer,
+  steps: FormatName[],
+  fact: ValueFact | null,
+  key: Uint8Array = NO_KEY,
+): ValuePreview {
   const isSecret = fact?.is === 'object' && fact.kind === 'Secret';
   const masked = isSecret ? MASK : maskedStart(judgedKey(key, fact), content);
   const text = masked ?? textOf(content);

@@ -21,7 +21,8 @@ export function rowOf(seq: number, { chunk, index, marker }: Entry): WatchRow {
     change,
     key: cut(chunk.key(index)),
     value: change === 'deleted' ? null : cutValue(chunk.key(index), chunk.value(index)),
-    previous: chunk.previousRevision(index) === null ? null : cutValue(chunk.key(index), chunk.previous(index)),
+    previous:
+      chunk.previousRevision(index) === null ? null : cutValue(chunk.key(index), chunk.previous(index)),
     lease: leaseText(chunk.lease(index)),
   };
 }

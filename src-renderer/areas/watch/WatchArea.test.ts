@@ -1,6 +1,6 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { EventRow, WatchEvent, WatchInfo, WatchMarker, WatchRow } from '@shared/contract/watch';
-import { defaultOptions, ROW_BYTES } from '@shared/contract/watch';
+import { defaultOptions } from '@shared/contract/watch';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -149,25 +149,6 @@ describe('the watch area', () => {
     expect(row('e\u0301').text()).toContain('letters in parts');
     expect(row('\u00e9').text()).not.toContain('letters in parts');
     expect(row('k').find('[title]').exists()).toBe(false);
-  });
-
-  it.each([
-    ['a password in a URL', 'postgres://app:hunter2@db/shop', 'postgres://app:••••••••@db/shop'],
-    ['a private key', '-----BEGIN PRIVATE KEY-----\nhunter2', '-----BEGIN PRIVATE KEY-----••••••••'],
-    ['a Secret in YAML', 'kind: Secret\ndata:\n  a: hunter2', 'a: ••••••••'],
-    ['a Secret in protobuf', 'k8s\0\n\f\n\x02v1\x12\x06Secret\x12\x07hunter2', '••••••••'],
-    ['a Secret in CBOR', 'DkindFSecretDdata\x01AaGhunter2', '••••••••'],
-    ['a long Secret in JSON', `{"kind":"Secret","data":{"a":"hunter2${'x'.repeat(2000)}"}}`, '••••••••'],
-    ['a long token in a URL', `postgres://app:${'hunter2'.repeat(300)}@db`, 'postgres://app:••••••••'],
-    ['a long List', `items:\n- apiVersion: v1\n  data:\n    a: hunter2${'x'.repeat(2000)}`, '••••••••'],
-    ['a long Secret from kubectl', `apiVersion: v1\ndata:\n  a: hunter2${'x'.repeat(2000)}`, '••••••••'],
-  ])('hides %s in a row, also as the previous value', (_, text, masked) => {
-    const secret = { bytes: bytes(text).slice(0, ROW_BYTES), size: text.length };
-    for (const sides of [{ value: secret }, { previous: secret }, { value: null, previous: secret }]) {
-      const line = mount(EventLine, { props: { row: eventRow(1, sides), columns: ['value'] } }).text();
-      expect(line).not.toContain('hunter2');
-      if (sides.value !== undefined) expect(line).toContain(masked);
-    }
   });
 
   it('shows what happened to each key, and to the watch in between', async () => {

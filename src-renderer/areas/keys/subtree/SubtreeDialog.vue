@@ -51,9 +51,7 @@ onUnmounted(() => {
 });
 
 const isRevealed = ref(false);
-const hasSecrets = computed(() =>
-  [...(base.value?.keys.values() ?? [])].some((each) => each.hasSecrets),
-);
+const hasSecrets = computed(() => [...(base.value?.keys.values() ?? [])].some((each) => each.hasSecrets));
 
 /** A text that names these keys; null when there are none. */
 function warningOf(text: TextKey, paths: readonly string[] = []): string | null {

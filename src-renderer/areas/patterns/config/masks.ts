@@ -1,4 +1,5 @@
 import type { Edit, SiteState } from '@shared/contract/patterns';
+import { CANARY, canaryOf } from '@shared/patterns/config';
 import { MASK } from '@shared/values/secrets';
 import { computed, shallowRef } from 'vue';
 
@@ -16,6 +17,12 @@ export function useMasks(state: () => SiteState, drafts: () => readonly Edit[]) 
     for (const { before, after, maskedBefore, maskedAfter } of history.flatMap(({ keys }) => keys)) {
       add(before, maskedBefore);
       add(after, maskedAfter);
+    }
+    const trial = entries.find(({ name }) => name === CANARY);
+    if (trial?.masked !== undefined) {
+      const shown = canaryOf(trial.masked)?.edits;
+      for (const [at, { value }] of (canaryOf(trial.value)?.edits ?? []).entries())
+        if (shown?.[at]?.value !== value) add(value, shown?.[at]?.value ?? MASK);
     }
     // The engine has not seen an edit yet. What replaces a secret is most likely one, too.
     for (const { value, read = null } of drafts()) if (all.has(read)) add(value, MASK);
