@@ -1,4 +1,4 @@
-import { type AnswerReason, damages } from '@shared/contract/base/reasons';
+import { type AnswerReason, damages, type OtherServer } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
 import { ANSWER_MIB } from './limits';
 import type { RequestSubject } from './request-subject';
@@ -125,8 +125,12 @@ export function serverFailure(answer: ServerAnswer, cause: unknown): Failure {
   if (code === 'UNIMPLEMENTED') {
     // Every etcd has this method.
     const isOther = method === 'Status' || message.startsWith('unknown service ');
+    // gRPC gives this code to the 404 of a web server that speaks HTTP/2, too.
+    const found: OtherServer = message.startsWith('Received HTTP status code 404')
+      ? { kind: 'web', line: 'HTTP/2 404' }
+      : { kind: 'grpc' };
     return isOther
-      ? new Failure('NOT_ETCD', { endpoint, found: { kind: 'grpc' } }, { cause })
+      ? new Failure('NOT_ETCD', { endpoint, found }, { cause })
       : new Failure('TOO_OLD_FOR', { endpoint, action: method }, { cause });
   }
   const found = sentences.find(([text]) => text.test(message));

@@ -210,6 +210,12 @@ test.each(['', 'http://x'])('a member without a leader may only be cut off (endp
   expect(failureText({ code: 'NO_LEADER', data: { endpoint } }).what).toContain('cut off');
 });
 
+test('a port that speaks only HTTP is called that', () => {
+  const found = { kind: 'web', line: 'HTTP/1.0 200 OK' } as const;
+  const { what } = failureText({ code: 'NOT_ETCD', data: { endpoint: 'http://e', found } });
+  expect(what).toMatch(/^http:\/\/e speaks only HTTP/);
+});
+
 test('an HTTP status does not claim that there is no etcd', () => {
   const found = { kind: 'said', detail: 'Received HTTP status code 401' } as const;
   const { what } = failureText({ code: 'NOT_ETCD', data: { endpoint: 'http://e', found } });

@@ -61,6 +61,7 @@ function bytesAsText(_name: string, value: unknown): unknown {
 function whatKey(failure: FailureValue): TextKey {
   if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.mixed';
   if (isHttpStatus(failure)) return 'failures.NOT_ETCD.http';
+  if (isOnlyHttp(failure)) return 'failures.NOT_ETCD.onlyHttp';
   if (isUnnamed(failure)) return 'failures.CERTIFICATE_OTHER_NAME.unnamed';
   if (failure.code === 'NOT_FOUND') return `failures.NOT_FOUND.${failure.data.what}`;
   if (failure.code === 'ALERT_BLIND') return `failures.ALERT_BLIND.${failure.data.spot}`;
@@ -107,6 +108,7 @@ function whatKey(failure: FailureValue): TextKey {
 function nextKey(failure: FailureValue): TextKey {
   if (isMixed(failure)) return 'failures.DIFFERENT_CLUSTERS.nextMixed';
   if (isHttpStatus(failure)) return 'failures.NOT_ETCD.nextHttp';
+  if (isOnlyHttp(failure)) return 'failures.NOT_ETCD.nextOnlyHttp';
   if (isUnnamed(failure)) return 'failures.CERTIFICATE_OTHER_NAME.nextUnnamed';
   if (failure.code === 'CERTIFICATE_REFUSED' && failure.data.detail === 'unsupported name constraint type')
     return 'failures.CERTIFICATE_REFUSED.nextUnsupported';
@@ -140,6 +142,11 @@ function nextKey(failure: FailureValue): TextKey {
 /** An HTTP status does not prove that no etcd is behind the address. */
 function isHttpStatus(failure: FailureValue): boolean {
   return failure.code === 'NOT_ETCD' && failure.data.found.kind === 'said';
+}
+
+/** It may well be another port of etcd. */
+function isOnlyHttp(failure: FailureValue): boolean {
+  return failure.code === 'NOT_ETCD' && failure.data.found.kind === 'web';
 }
 
 /** The call asked for the latest revision, or for none, so the user has no other revision to choose. */

@@ -21,7 +21,7 @@ export interface TlsAttempt {
   readonly hasCertificate: boolean;
 }
 
-/** The limit for each of two tries on a link without delay. Milliseconds. */
+/** The limit for each try on a link without delay. Milliseconds. */
 export const TRY_MS = 1500;
 
 /** The start of HTTP/2, and an empty SETTINGS frame (RFC 9113, 3.4). */
@@ -30,6 +30,19 @@ const PREFACE = Buffer.concat([
   Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]),
 ]);
 const SETTINGS = 4;
+
+/** What a try sends, and the protocol that it offers in a TLS handshake. */
+interface Greeting {
+  readonly protocol: string;
+  readonly bytes: Buffer;
+}
+const HTTP_2: Greeting = { protocol: 'h2', bytes: PREFACE };
+const HTTP_1: Greeting = { protocol: 'http/1.1', bytes: Buffer.from('GET /version HTTP/1.0\r\n\r\n') };
+
+/** The codes of a try that the server accepted, and then closed without an answer. */
+const HUNG_UP = /^(?:ECONNRESET|EPIPE|)$/;
+/** The alert of a server that does not speak the protocol that we offer. */
+const NO_PROTOCOL = /ALERT_NO_APPLICATION_PROTOCOL$/;
 
 /** The alerts by which a server refuses a client's certificate, or its absence (RFC 8446, 6.2; RFC 5246, 7.4.6). */
 const ABOUT_THE_CLIENT = /CERTIFICATE|UNKNOWN_CA|ACCESS_DENIED|DECRYPT_ERROR|HANDSHAKE_FAILURE/;
@@ -63,7 +76,7 @@ type Outcome =
 /**
  * Finds out why gRPC could not connect. Uses sockets of its own, because gRPC's errors are not reliable about it:
  * wrong protocol, or which certificate was refused and why. The sockets take the same route. null when the cause
- * is unclear, or it works by now. Fails when the route leads nowhere. `tryMs` limits each of two tries.
+ * is unclear, or it works by now. Fails when the route leads nowhere. `tryMs` limits each of up to three tries.
  */
 export async function diagnose(
   endpoint: string,
@@ -73,11 +86,17 @@ export async function diagnose(
 ): Promise<FailureValue | null> {
   const target = dialTarget(endpoint);
   const place = await addressFor(route, target);
-  const plain = () => tryPlain(place, tryMs);
-  const secure = () => trySecure(place, endpoint, attempt, tryMs);
-  return target.tls
-    ? ofSecure(endpoint, await secure(), attempt, plain)
-    : ofPlain(endpoint, await plain(), secure);
+  const plain = (greeting = HTTP_2) => tryPlain(place, greeting, tryMs);
+  const secure = (greeting = HTTP_2) => trySecure(place, endpoint, attempt, greeting, tryMs);
+  const asTyped = target.tls ? secure : plain;
+  const outcome = await asTyped();
+  // etcd's port for HTTP clients hangs up on HTTP/2, and so does its peer port with TLS.
+  if (outcome.kind === 'ended' && (HUNG_UP.test(outcome.code) || NO_PROTOCOL.test(outcome.code))) {
+    const answer = await asTyped(HTTP_1);
+    const found = answer.kind === 'spoke' && !wantsTls(answer.bytes) ? kindOf(answer.bytes) : null;
+    if (found?.kind === 'web') return { code: 'NOT_ETCD', data: { endpoint, found } };
+  }
+  return target.tls ? ofSecure(endpoint, outcome, attempt, plain) : ofPlain(endpoint, outcome, secure);
 }
 
 async function ofPlain(
@@ -87,8 +106,7 @@ async function ofPlain(
 ): Promise<FailureValue | null> {
   if (outcome.kind === 'spoke') {
     if (isHttp2(outcome.bytes)) return null;
-    if (isTlsAlert(outcome.bytes) || /HTTPS server/.test(outcome.bytes.toString('latin1')))
-      return { code: 'TLS_MISMATCH', data: { endpoint, speaks: 'tls' } };
+    if (wantsTls(outcome.bytes)) return { code: 'TLS_MISMATCH', data: { endpoint, speaks: 'tls' } };
     return { code: 'NOT_ETCD', data: { endpoint, found: kindOf(outcome.bytes) } };
   }
   // Go's TLS server silently closes a connection that does not begin with TLS.
@@ -114,7 +132,7 @@ async function ofSecure(
   if (OLD_VERSION.test(outcome.code)) return { code: 'TLS_TOO_OLD', data: { endpoint } };
   const alert = /ALERT_(.+)$/.exec(outcome.code)?.[1];
   // We offer HTTP/2 alone, which every etcd speaks.
-  if (alert === 'NO_APPLICATION_PROTOCOL')
+  if (NO_PROTOCOL.test(outcome.code))
     return { code: 'NOT_ETCD', data: { endpoint, found: { kind: 'unknown' } } };
   if (alert !== undefined && ABOUT_THE_CLIENT.test(alert)) {
     if (!hasCertificate) return { code: 'CLIENT_CERTIFICATE_REQUIRED', data: { endpoint } };
@@ -159,6 +177,11 @@ function isTlsAlert(bytes: Buffer): boolean {
   return bytes[0] === 0x15 && bytes[1] === 3;
 }
 
+/** Whether it is how a TLS server answers plain text. */
+function wantsTls(bytes: Buffer): boolean {
+  return isTlsAlert(bytes) || /HTTPS server/.test(bytes.toString('latin1'));
+}
+
 /** The handshake got as far as certificates, or the peer sent an alert of its own. */
 function speaksTls(outcome: Outcome): boolean {
   if (outcome.kind === 'ended') return outcome.code.includes('ALERT_') || OLD_VERSION.test(outcome.code);
@@ -170,13 +193,19 @@ function kindOf(bytes: Buffer): OtherServer {
   return /^HTTP\/1/.test(line) ? { kind: 'web', line: truncated(line) } : { kind: 'unknown' };
 }
 
-function tryPlain({ host, port }: HostPort, tryMs: number): Promise<Outcome> {
+function tryPlain({ host, port }: HostPort, greeting: Greeting, tryMs: number): Promise<Outcome> {
   const socket = net.connect({ host, port, lookup });
-  socket.once('connect', () => socket.write(PREFACE));
+  socket.once('connect', () => socket.write(greeting.bytes));
   return outcomeOf(socket, tryMs);
 }
 
-function trySecure(place: HostPort, endpoint: string, attempt: TlsAttempt, tryMs: number): Promise<Outcome> {
+function trySecure(
+  place: HostPort,
+  endpoint: string,
+  attempt: TlsAttempt,
+  greeting: Greeting,
+  tryMs: number,
+): Promise<Outcome> {
   const { context, serverName, skipVerify } = attempt;
   const name = serverName ?? dialTarget(endpoint).host;
   const socket = tls.connect({
@@ -184,12 +213,12 @@ function trySecure(place: HostPort, endpoint: string, attempt: TlsAttempt, tryMs
     lookup,
     servername: serverNameOf(name),
     secureContext: context,
-    ALPNProtocols: ['h2'],
+    ALPNProtocols: [greeting.protocol],
     // Checked below, so that the reason can be reported.
     rejectUnauthorized: false,
     checkServerIdentity: (_, certificate) => checkServerName(name, certificate),
   });
-  socket.once('secureConnect', () => socket.write(PREFACE));
+  socket.once('secureConnect', () => socket.write(greeting.bytes));
   return outcomeOf(socket, tryMs, (settle) =>
     socket.once('secureConnect', () => {
       const problem: unknown = socket.authorizationError;

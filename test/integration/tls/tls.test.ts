@@ -3,6 +3,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer as createWebServer } from 'node:http';
+import { createServer as createHttp2Server } from 'node:http2';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -300,6 +301,14 @@ describe('what is no etcd', () => {
 
   it.each([
     ['a web server', createWebServer((_, response) => response.end('hello')), 'web'],
+    [
+      'a web server, although it hangs up on HTTP/2 like etcd’s port for HTTP clients',
+      createServer((socket) =>
+        socket.once('data', (bytes) => socket.end(bytes.includes('GET') ? 'HTTP/1.0 200 OK\r\n\r\n' : '')),
+      ),
+      'web',
+    ],
+    ['a web server with HTTP/2', createHttp2Server((_, response) => response.writeHead(404).end()), 'web'],
     [
       'one that answers at random',
       createServer((socket) =>
