@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -28,6 +28,18 @@ it.each([
   const { script, problems } = await readDrill(yaml);
   expect(script).toBeNull();
   expect(problems[0]).toMatchObject(problem);
+});
+
+it('a drill in UTF-16 is read, and one in another encoding is listed with the cause', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'quorate-test-drills-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const yaml = doing('heal: all').replace('title: T', 'title: Café');
+  await writeFile(join(folder, 'a.yaml'), `\ufeff${yaml}`, 'utf16le');
+  await writeFile(join(folder, 'b.yaml'), yaml, 'latin1');
+  expect((await new DrillLibrary(folder).list()).value.slice(builtIn.size)).toMatchObject([
+    { title: 'Café', yaml },
+    { title: 'b.yaml', failure: { code: 'NOT_TEXT' } },
+  ]);
 });
 
 it('a save overwrites neither a drill that is built in nor the change of another window', async () => {

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { type ListedDrill, MAX_DRILL_LENGTH } from '@shared/contract/drills';
+import { failureOf } from '../base/failure';
 import { writeAtomically } from '../base/files/atomic-file';
 import { withFileFailures } from '../base/files/file-failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
@@ -47,8 +48,10 @@ export class DrillLibrary {
     for (const [id, yaml] of builtIn) await add(id, yaml, null);
     for (const id of await readdir(this.#folder).catch(() => [])) {
       const path = join(this.#folder, id);
-      const yaml = /\.ya?ml$/.test(id) ? await readDrillFile(path).catch(() => null) : null;
-      if (yaml !== null) await add(id, yaml, path);
+      if (!/\.ya?ml$/.test(id)) continue;
+      const read = await readDrillFile(path).catch(failureOf);
+      if (typeof read === 'string') await add(id, read, path);
+      else if (read.code === 'NOT_TEXT') found.push({ id, yaml: '', path, title: id, failure: read });
     }
     this.#all.value = found;
     return this.#all;

@@ -2,6 +2,7 @@ import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import type { Bindings } from './schemas/bindings';
+import { inUtf8 } from './schemas/source-text';
 import type { Values } from './values';
 
 interface Needs {
@@ -21,7 +22,9 @@ export function valuesArea({ values, bindings }: Needs, os: Implementer['values'
       bindings: os.schemas.bindings.handler(({ input, signal }) =>
         serveLive(bindings.of(input.connection), signal),
       ),
-      compile: os.schemas.compile.handler(({ input, signal }) => values.compile(input.files, signal)),
+      compile: os.schemas.compile.handler(({ input, signal }) =>
+        values.compile(input.files.map(inUtf8), signal),
+      ),
       add: os.schemas.add.handler(({ input }) => bindings.bind(input)),
       remove: os.schemas.remove.handler(({ input }) => bindings.unbind(input.connection, input)),
     },

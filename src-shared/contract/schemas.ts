@@ -36,7 +36,7 @@ const ofKeys = { connection: connectionRef, ...boundKeys.entries };
 export const schemas = {
   /** In the order in which they are tried: the longest prefix first, then the longest suffix. */
   bindings: live(v.object({ connection: connectionRef }), bindingsState),
-  /** Reads files, and keeps nothing. SCHEMA_REFUSED. */
+  /** Reads files, and keeps nothing. SCHEMA_REFUSED, NOT_TEXT. */
   compile: procedure.input(v.object({ files: v.array(schemaFile) })).output(compiledSchema),
   /** Replaces the binding of the same keys. NOT_FOUND, SCHEMA_REFUSED, FILE_NEWER, and the failures of a disk. */
   add: procedure.input(v.object({ ...ofKeys, type: name, set: bytes })).output(v.void()),

@@ -106,7 +106,7 @@ Built in: ${ids.join(', ')}`,
     if (note.kind === 'done') return notes.done[note.task];
     if (note.kind === 'expected')
       return `${note.isMet ? '' : 'EXPECTED, BUT NOT SEEN: '}${notes.expected[note.what]}`;
-    return `${note.running} running: linearizable read ${answer(note.linearizable)}, serializable read ${answer(note.serializable)}`;
+    return `At ${note.node}, with ${note.running} running: linearizable read ${answer(note.linearizable)}, serializable read ${answer(note.serializable)}`;
   },
   span: ({ phase, term, isCutOff }: Span) =>
     `${phase}${isCutOff ? ', cut off' : ''}${term === null ? '' : ` · term ${term}`}`,

@@ -7,6 +7,7 @@ import {
 import { type CompiledSchema, MAX_SCHEMA, type SchemaFile } from '@shared/contract/schemas';
 import { errorText, isFailure } from '../../base/failure';
 import { type Refusal, refused } from './refusal';
+import { isSource } from './source-text';
 import { fromSources } from './sources';
 
 function filesOfSet({ name, content }: SchemaFile): FileDescriptorProto[] {
@@ -49,7 +50,7 @@ function longestIn(messages: readonly DescriptorProto[], scope: number): number 
 function compiled(files: readonly SchemaFile[]): CompiledSchema {
   const size = files.reduce((sum, { content }) => sum + content.length, 0);
   if (size > MAX_SCHEMA.bytes || files.length > MAX_SCHEMA.files) throw refused('too-large');
-  const sources = files.filter(({ name }) => name.endsWith('.proto'));
+  const sources = files.filter(isSource);
   const sets = files.filter((file) => !sources.includes(file));
   const set = create(FileDescriptorSetSchema, { file: [fromSources(sources), ...fromSets(sets)] });
   if (set.file.some((file) => longestIn(file.messageType, file.package.length) > MAX_SCHEMA.name))
