@@ -1,8 +1,14 @@
 import { expect, it } from 'vitest';
 import { withFullPaths } from './paths';
 
-it('takes ~ in a path for the home folder, where it begins the path', () => {
-  const tls = { ca: '~/ca.pem', certificate: '/a/~/me.pem', key: null, serverName: '~/x', skipVerify: false };
+it('takes ~ for the home folder where it begins a path, and drops the quotes around a path', () => {
+  const tls = {
+    ca: "'~/ca.pem'",
+    certificate: '/a/~/me.pem',
+    key: `"/a/ann's key.pem" `,
+    serverName: '~/x',
+    skipVerify: false,
+  };
   const draft = {
     name: 'x',
     colour: 'red',
@@ -14,5 +20,6 @@ it('takes ~ in a path for the home folder, where it begins the path', () => {
   expect(withFullPaths({ ...draft, endpoints: [], tls }, '/home/me').tls).toEqual({
     ...tls,
     ca: '/home/me/ca.pem',
+    key: "/a/ann's key.pem",
   });
 });

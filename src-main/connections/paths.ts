@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import type { ConnectionDraft } from '@shared/contract/connections';
 import { withHome } from '../base/files/typed-path';
 
-/** The draft with full paths where the user typed `~/`, which only shells know. */
+/** The draft with the paths that the typed ones stand for: see `withHome`. */
 export function withFullPaths(draft: ConnectionDraft, home: string = homedir()): ConnectionDraft {
   const full = (path: string | null) => (path === null ? null : withHome(path, home));
   const { ca, certificate, key } = draft.tls;
