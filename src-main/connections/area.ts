@@ -20,7 +20,7 @@ export function connectionsArea(
         signal,
       ),
     ),
-    keepPem: os.keepPem.handler(({ input: { name, text } }) => remotes.keepPem(name, text)),
+    keepPem: os.keepPem.handler(({ input: { name, content } }) => remotes.keepPem(name, content)),
   };
   return { router };
 }

@@ -35,6 +35,20 @@ describe('PEM files that were handed in', () => {
     expect(readdirSync(join(folder, 'certificates')).sort()).toEqual([name, 'my.key']);
   });
 
+  it('are copied as PEM for etcdctl, if they are in another form', () => {
+    const ca = new TestCa(folder);
+    const tls = {
+      ca: join(folder, 'ca.b64'),
+      ...ca.issue('me', { name: 'me' }),
+      serverName: null,
+      skipVerify: false,
+    };
+    writeFileSync(tls.ca, readFileSync(ca.file, 'base64'));
+    const plain = new PemFiles(folder).inPem(tls);
+    expect(readFileSync(plain.ca ?? '')).toEqual(readFileSync(ca.file));
+    expect(plain).toEqual({ ...tls, ca: plain.ca });
+  });
+
   it('are found after the data folder has moved', () => {
     const files = new PemFiles(folder);
     const key = files.keep('key.pem', 'a secret');

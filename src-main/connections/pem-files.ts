@@ -6,6 +6,7 @@ import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
 import { readRegularSync } from '../base/files/regular-file';
+import { readPemFile } from '../etcd/tls/pem';
 import type { ConnectionRecord } from './records';
 
 /**
@@ -43,6 +44,21 @@ export class PemFiles {
       return isCopy(here) ? here : path;
     };
     return { ...tls, ca: now(tls.ca), certificate: now(tls.certificate), key: now(tls.key) };
+  }
+
+  /** The settings with a copy in place of each file that is not plain PEM, which is all that etcdctl reads. */
+  inPem(tls: ConnectionRecord['tls']): ConnectionRecord['tls'] {
+    const plain = (path: string | null) => {
+      if (path === null) return null;
+      try {
+        const pem = readPemFile(path);
+        return pem === '' || pem === readRegularSync(path) ? path : this.keep(basename(path), pem);
+      } catch {
+        // etcdctl says what is wrong with the file.
+        return path;
+      }
+    };
+    return { ...tls, ca: plain(tls.ca), certificate: plain(tls.certificate), key: plain(tls.key) };
   }
 
   /** Removes the copies that no connection uses, and no other files. What cannot be removed stays. */

@@ -9,6 +9,7 @@ import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { EtcdClient } from '../etcd/client/client';
 import { type Access, type Credentials, openCredentials } from '../etcd/client/credentials';
+import { pemOf } from '../etcd/tls/pem';
 import type { ObservedMembers } from './observed-members';
 import { Passwords } from './passwords';
 import { partsOf, PemFiles } from './pem-files';
@@ -98,7 +99,8 @@ export class RemoteConnections implements Disposable {
     const rows = seen?.rows ?? [];
     const version = clusterVersion(rows);
     const etcdctl = await this.#etcdctl(version);
-    const shell = remoteShell(record, { member, password, etcdctl, version, rows });
+    const tls = this.#pemFiles.inPem(record.tls);
+    const shell = remoteShell({ ...record, tls }, { member, password, etcdctl, version, rows });
     const hasSeveral = shell.env['ETCDCTL_ENDPOINTS']?.includes(',');
     return following(shell, record, hasSeveral ? remote.polled : remote.now);
   }
@@ -120,8 +122,9 @@ export class RemoteConnections implements Disposable {
     this.#publish();
   }
 
-  /** Keeps a PEM file that was handed in: see the contract. */
-  keepPem(name: string, text: string): KeptPem {
+  /** Keeps a certificate or key that was handed in: see the contract. */
+  keepPem(name: string, content: Uint8Array): KeptPem {
+    const text = pemOf(content);
     const parts = partsOf(text);
     return { parts, path: parts.length > 0 ? this.#pemFiles.keep(name, text) : '' };
   }

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { bytes } from './base/bytes';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 
@@ -140,7 +141,7 @@ const keptPem = v.object({
   path: v.string(),
 });
 export type KeptPem = v.InferOutput<typeof keptPem>;
-/** The largest PEM file that is taken: a bundle of all public CAs has some 220 kB. Characters. */
+/** The largest file of certificates that is taken: a bundle of all public CAs has some 220 kB. Bytes. */
 export const MAX_PEM = 500_000;
 
 /** `id` is null for an unsaved connection; otherwise the saved values apply to whatever the draft omits. */
@@ -161,15 +162,15 @@ export const connections = {
    */
   test: live(draftOf, connectionTest),
   /**
-   * Takes a PEM file that the user dropped on the window, and says what it is for: `parts` is empty when it holds
-   * no usable certificate or key. Keeps a copy at `path` for connections to use; a copy that none uses is removed
+   * Takes a file in PEM, DER or base64 that the user dropped, and says what it is for: `parts` is empty when it holds
+   * no usable certificate or key. Keeps a PEM copy at `path` for connections to use; a copy that none uses is removed
    * at the next start.
    */
   keepPem: procedure
     .input(
       v.object({
         name: v.pipe(v.string(), v.maxLength(500)),
-        text: v.pipe(v.string(), v.maxLength(MAX_PEM)),
+        content: v.pipe(bytes, v.maxLength(MAX_PEM)),
       }),
     )
     .output(keptPem),

@@ -5,8 +5,9 @@ import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
+import { readPemFile } from './pem';
 
-/** Paths of PEM files; null for an unused one. */
+/** Paths of files that `pemOf` reads; null for an unused one. */
 export interface CertificateFiles {
   /** The CAs to trust; null for the system's. */
   readonly ca: string | null;
@@ -14,9 +15,6 @@ export interface CertificateFiles {
   readonly certificate: string | null;
   readonly key: string | null;
 }
-
-/** A bundle of all public CAs takes about 0.2 MiB. Bytes. */
-const MAX_BYTES = 1024 * 1024;
 
 type Part = FailureData<'CERTIFICATE_UNREADABLE'>['part'];
 
@@ -60,7 +58,7 @@ function readPem(
     new Failure('CERTIFICATE_UNREADABLE', { part, path, reason }, { cause });
   let pem: string;
   try {
-    pem = readRegularSync(path, MAX_BYTES);
+    pem = readPemFile(path);
   } catch (error) {
     throw refuse(fileProblem(error), error);
   }

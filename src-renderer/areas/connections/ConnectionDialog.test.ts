@@ -209,18 +209,22 @@ describe('the dialog of a connection', () => {
     expect(field('User').element.value).toBe('ann');
   });
 
-  it('is filled in from dropped files, PEM by what it holds', async () => {
-    fakeEngine.connections.keepPem.mockResolvedValue({ parts: ['ca'], path: '/data/x.pem' });
+  it('is filled in from dropped files, whatever their encoding', async () => {
+    fakeEngine.connections.keepPem
+      .mockResolvedValue({ parts: [], path: '' })
+      .mockResolvedValueOnce({ parts: ['ca'], path: '/data/x.pem' });
     const { wrapper, field } = show(null);
     const files = [
-      new File(['-----BEGIN CERTIFICATE-----'], 'x.pem'),
-      new File(['ETCDCTL_ENDPOINTS=https://a:1'], '.env'),
+      new File([Uint8Array.of(0x30, 0x82)], 'x.cer'),
+      new File([Buffer.from('\ufeffETCDCTL_ENDPOINTS=https://a:1', 'utf16le')], '.env'),
+      new File([Buffer.from('ETCDCTL_USER=jörg', 'latin1')], 'old.env'),
       new File(['hello'], 'notes.txt'),
     ];
     await wrapper.get('form').trigger('drop', { dataTransfer: { files, getData: () => '' } });
     await vi.waitFor(() => expect(field('Endpoints').element.value).toBe('https://a:1'));
     expect(field('CA certificate').element.value).toBe('/data/x.pem');
-    expect(wrapper.text()).toContain('x.pem is used as CA certificate.');
+    expect(wrapper.text()).toContain('x.cer is used as CA certificate.');
+    expect(wrapper.text()).toContain('old.env is not UTF-8 text.');
     expect(wrapper.text()).toContain('notes.txt does not describe a connection.');
   });
 

@@ -26,7 +26,7 @@ export default {
     endpoints: 'Endpoints',
     endpointsPlaceholder: 'https://etcd-1.example:2379',
     endpointsHint:
-      'One per line. You can also paste an etcdctl command, ETCDCTL_… lines or a manifest, or drop such a file or PEM files here.',
+      'One per line. You can also paste an etcdctl command, ETCDCTL_… lines or a manifest, or drop such a file or certificates here.',
     pasted: 'Filled in from what you pasted: {what}.',
     pastedNothing: 'No setting could be filled in from what you pasted.',
     drop: 'Drop to fill in the connection',
@@ -41,7 +41,7 @@ export default {
     advanced: 'Advanced',
     tls: 'TLS',
     tlsOff: 'Off: all endpoints use http://. Use https:// to turn it on.',
-    tlsOn: 'Used for the https:// endpoints. The files are PEM, on the machine that Quorate runs on.',
+    tlsOn: 'Used for the https:// endpoints. The files are on the machine that Quorate runs on.',
     ca: 'CA certificate',
     caPlaceholder: 'the system’s own CAs',
     certificate: 'Client certificate',
@@ -85,6 +85,8 @@ export default {
   note: {
     missing:
       '{names} has no value in what you pasted. Type what it stands for. | {names} have no value in what you pasted. Type what they stand for.',
+    password: 'The password is missing: what you pasted gives no value for {names}. Type the password.',
+    forwarded: 'The forwarded port replaces {endpoints}. Keep the forwarding running while you connect.',
     unknown:
       'Quorate does not know the setting {names}, and left it out. | Quorate does not know the settings {names}, and left them out.',
     serverPair:

@@ -39,7 +39,7 @@ export default {
     ca: 'The CA certificate file cannot be used: {path}: {reason}.',
     certificate: 'The client certificate file cannot be used: {path}: {reason}.',
     key: 'The private key file cannot be used: {path}: {reason}.',
-    next: 'Choose a PEM file that you can read.',
+    next: 'Choose another file, or correct this one.',
   },
   CERTIFICATE_KEY_MISMATCH: {
     what: 'The private key {key} does not belong to the certificate {certificate}.',

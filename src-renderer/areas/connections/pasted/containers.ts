@@ -5,6 +5,9 @@ import type { Entry } from './yaml';
 /** Each endpoint is looked up in all containers. A text with more keeps its endpoints as they are written. */
 const MAX_CONTAINERS = 200;
 
+/** The port on which etcd serves clients, unless it is told otherwise. */
+export const CLIENT_PORT = 2379;
+
 /** A container's ports from `first` to `last`, which `host` has from the port `from` on. */
 interface Ports {
   readonly first: number;
@@ -25,7 +28,7 @@ export class Container {
       /^(?:(\[[\w:.%]{2,64}\]|[\d.]{1,15}):)?(\d+)(?:-(\d+))?:(\d+)(?:-(\d+))?(?:\/tcp)?$/.exec(text) ?? [];
     const [first, last] = [Number(inside), Number(insideTo)];
     if (inside === '' || Number(to) - Number(from) !== last - first) return;
-    this.#ranges.push({ first, last, host: ip === '' || isOwn(ip) ? '127.0.0.1' : ip, from: Number(from) });
+    this.#ranges.push({ first, last, host: reachedAt(ip), from: Number(from) });
   }
 
   /** Where one of its ports is published: `host:port`; null when it is not. */
@@ -99,6 +102,11 @@ export function insideOf(endpoint: string, containers: Containers, place: string
   const own = containers.get(place);
   const [published, ...others] = (own ? [own] : all).flatMap((each) => each.published(port) ?? []);
   return published === undefined || others.length > 0 ? null : { host, port, published };
+}
+
+/** The host at which this machine reaches a port that is bound to `ip`; '' stands for any address. */
+export function reachedAt(ip: string): string {
+  return ip === '' || isOwn(ip) ? '127.0.0.1' : ip;
 }
 
 function isOwn(host: string): boolean {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listedEndpoints } from './listed';
+import { readPasted } from './pasted';
 
 const two = ['http://10.0.0.1:2379', 'http://10.0.0.2:2379'];
 
@@ -35,6 +36,25 @@ describe('endpoints that stand in a text', () => {
       'http://10.0.0.1:2379 is healthy: successfully committed proposal: took = 3.6ms\n' +
         'http://10.0.0.2:2379 is unhealthy: failed to commit proposal: context deadline exceeded',
     ],
+    [
+      'another tool’s table, below its command and with a member that has not started',
+      '$ talosctl etcd members\nNODE      ID   HOSTNAME   PEER URLS              CLIENT URLS\n' +
+        '10.0.0.1  8e   a          http://10.0.0.1:2380   http://10.0.0.1:2379\n' +
+        '10.0.0.1  9f              http://10.0.0.3:2380\n' +
+        '10.0.0.1  ad   b          http://10.0.0.2:2380   http://10.0.0.2:2379',
+    ],
+    [
+      'a table that lost its spaces',
+      'ID PEER ADDRS CLIENT ADDRS\r\n8e a:2380, b:2380 http://10.0.0.1:2379, http://10.0.0.2:2379',
+    ],
+    [
+      'the members in JSON',
+      JSON.stringify(
+        { members: two.map((url) => ({ peerURLs: ['http://a:2380'], clientURLs: [url] })) },
+        null,
+        1,
+      ),
+    ],
     ['a list of JSON', '["http://10.0.0.1:2379", "http://10.0.0.2:2379"]'],
     ['the same, on several lines', '[\n  "http://10.0.0.1:2379",\n  "http://10.0.0.2:2379"\n],'],
     ['a list of YAML', "- http://10.0.0.1:2379\n- 'http://10.0.0.2:2379'  # the other one"],
@@ -42,6 +62,11 @@ describe('endpoints that stand in a text', () => {
     ['quotation marks of a chat', '“http://10.0.0.1:2379”, “http://10.0.0.2:2379”'],
   ])('are found in %s', (_what, text) => {
     expect(listedEndpoints(text)).toEqual(two);
+  });
+
+  it('are taken from the output of a command that names none', () => {
+    const text = `$ etcdctl --user ann endpoint health\n${two.map((url) => `${url} is healthy\n`).join('')}`;
+    expect(readPasted(text)?.connection).toEqual({ endpoints: two, user: 'ann' });
   });
 
   it('keep the brackets of IPv6', () => {

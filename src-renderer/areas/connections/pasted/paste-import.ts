@@ -1,14 +1,21 @@
 import { MAX_PEM } from '@shared/contract/connections';
+import { decodeTextFile } from '@shared/text-file';
 import { ref, shallowRef, type Ref, type ShallowRef } from 'vue';
+import { failureSentence } from '../../../i18n/failure-text';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { announceFailure } from '../../../words/announce';
 import { shortened } from '../../../words/format';
+import { listedEndpoints } from './listed';
 import { type Pasted, type PastedConnection, type PastedNote, readPasted } from './pasted';
 
 /** The files of one drop. A connection needs four at most: its settings, a CA, a certificate and a key. */
 const MAX_FILES = 10;
+
+const PEM_START = '-----BEGIN ';
+/** Files that are not meant to be text. */
+const KEY_STORE = /\.(p12|pfx|jks)$/i;
 
 /** A note about what a paste or a drop imported. */
 export interface ImportNote {
@@ -40,7 +47,7 @@ export function usePasteImport(take: (connection: PastedConnection) => void): Pa
   async function drop(data: DataTransfer): Promise<void> {
     const files = [...data.files];
     if (files.length === 0) {
-      const pasted = readPasted(data.getData('text'));
+      const pasted = readDropped(data.getData('text'));
       if (pasted) show(pasted);
       else lines.value = [{ tone: 'warn', text: t('connections.drop.nothing') }];
       return;
@@ -77,17 +84,28 @@ export function usePasteImport(take: (connection: PastedConnection) => void): Pa
 async function read(file: File): Promise<{ readonly pasted?: Pasted; readonly line?: ImportNote }> {
   const { name } = file;
   if (file.size > MAX_PEM) return { line: { tone: 'warn', text: t('connections.drop.large', { name }) } };
-  const text = await file.text();
-  if (!text.includes('-----BEGIN ')) {
-    const pasted = readPasted(text);
-    return pasted ? { pasted } : { line: { tone: 'warn', text: t('connections.drop.unknown', { name }) } };
-  }
-  const { parts, path } = await engine.connections.keepPem({ name, text });
-  if (parts.length === 0) return { line: { tone: 'warn', text: t('connections.drop.noPem', { name }) } };
+  const content = new Uint8Array(await file.arrayBuffer());
+  const text = decodeTextFile(content);
+  const pasted = text === null || text.includes(PEM_START) ? null : readDropped(text);
+  if (pasted) return { pasted };
+  const { parts, path } = await engine.connections.keepPem({ name, content });
+  if (parts.length === 0) return { line: { tone: 'warn', text: whyUnused(name, text) } };
   const connection: PastedConnection = Object.fromEntries(parts.map((part) => [part, path]));
   const what = formatList(parts.map((part) => t(`connections.part.${part}`)));
   const line = { tone: 'ok', text: t('connections.drop.kept', { name, what }) } as const;
   return { pasted: { connection, notes: [] }, line };
+}
+
+function readDropped(text: string): Pasted | null {
+  const endpoints = listedEndpoints(text);
+  return readPasted(text) ?? (endpoints && { connection: { endpoints }, notes: [] });
+}
+
+/** `text` is null for a file that is not text. */
+function whyUnused(name: string, text: string | null): string {
+  if (text === null && !KEY_STORE.test(name))
+    return failureSentence({ code: 'NOT_TEXT', data: { path: name } });
+  return t(text?.includes(PEM_START) ? 'connections.drop.noPem' : 'connections.drop.unknown', { name });
 }
 
 const PARTS = [
@@ -121,6 +139,10 @@ function noteText(note: PastedNote): string {
       const names = listed(note.names);
       return t('connections.note.missing', { names }, note.names.length);
     }
+    case 'password':
+      return t('connections.note.password', { names: listed(note.names) });
+    case 'forwarded':
+      return t('connections.note.forwarded', { endpoints: listed(note.endpoints) });
     case 'unknown':
       return t('connections.note.unknown', { names: listed(note.names) }, note.names.length);
     case 'serverPair':

@@ -1,8 +1,11 @@
 import { MAX_ENDPOINTS } from '@shared/contract/connections';
+import { isLoopback } from '@shared/loopback';
 import { type InsideEndpoint, insideOf } from './containers';
+import { forwardedIn } from './forwarded';
+import { listedEndpoints } from './listed';
+import { loginOf, missingIn } from './login';
 import type { Option, Origin } from './names';
 import { readShell, readYaml, Settings } from './settings';
-import type { Word } from './shell-words';
 import { type AddressParts, bareIpv4, userOfUrl } from './url';
 import { looksLikeYaml } from './yaml';
 
@@ -21,6 +24,8 @@ export interface PastedConnection {
 export type PastedNote =
   /** The text uses variables or commands, and does not say what they stand for. What needs them was left out. */
   | { readonly kind: 'missing'; readonly names: readonly string[] }
+  /** The same for those that stand for the password. */
+  | { readonly kind: 'password'; readonly names: readonly string[] }
   /** Settings that look as if they matter, and that were not understood. */
   | { readonly kind: 'unknown'; readonly names: readonly string[] }
   /** The certificate is that of an etcd server, which accepts it from a client if it allows for that use. */
@@ -36,6 +41,8 @@ export type PastedNote =
       readonly port: number;
       readonly published: string;
     }
+  /** These endpoints gave way to the forwarded ports. */
+  | { readonly kind: 'forwarded'; readonly endpoints: readonly string[] }
   /** The names exist only in the containers' network, and the ports are not published. */
   | { readonly kind: 'inside'; readonly hosts: readonly string[] };
 
@@ -50,27 +57,68 @@ const MAX_LENGTH = 200_000;
 const LINE = 20;
 /** Further endpoints are left out, because each is looked up in each container. The form refuses far fewer. */
 const MAX_PASTED_ENDPOINTS = 4 * MAX_ENDPOINTS;
-/** The variables in a longer login stay unnamed, because each would take a search through it. Characters. */
-const MAX_LOGIN_LENGTH = 1000;
 
 /**
  * Reads a connection from what people have at hand: an etcdctl command line, `ETCDCTL_*` variables in any shell's
  * syntax, a call of curl, the flags of kube-apiserver or etcd, `ETCD_*` variables, a systemd unit, a compose file, a manifest, etcd's
- * own file, an `etcd://` address. null when the text is none of these. Endpoints without a scheme get the one etcdctl
- * would use: TLS if one of its files is given.
+ * own file, an `etcd://` address, the notes of a Helm chart, a forwarded port. null when the text is none of these.
+ * Endpoints without a scheme get the one etcdctl would use: TLS if one of its files is given.
  */
 export function readPasted(text: string, maxLength = MAX_LENGTH): Pasted | null {
   if (text.length > maxLength || text.split('\n').length * LINE > maxLength) return null;
+  const described = readSettings(text);
+  // A command may come with what it printed.
+  const printed = described && !described.connection.endpoints && listedEndpoints(text);
+  return withForwarded(printed ? withEndpoints(described, printed) : described, text);
+}
+
+function readSettings(text: string): Pasted | null {
   for (const each of [text, asCommand(text), BARE_LOGIN.test(text) ? `http://${text.trim()}` : null]) {
     if (each === null) continue;
-    const yaml = new Settings();
-    if (looksLikeYaml(each)) readYaml(each, yaml);
-    const settings = yaml.recognized ? yaml : new Settings();
-    if (!yaml.recognized) readShell(each, settings);
-    const pasted = pastedOf(settings);
+    const yaml = looksLikeYaml(each) ? readWith(readYaml, each) : null;
+    if (yaml?.connection.endpoints) return yaml;
+    // Commands may stand among lines that look like YAML, as in the notes of a Helm chart.
+    const shell = readWith(readShell, each);
+    const pasted = shell?.connection.endpoints ? shell : (yaml ?? shell);
     if (pasted) return pasted;
   }
   return null;
+}
+
+function readWith(read: typeof readShell, text: string): Pasted | null {
+  const settings = new Settings();
+  read(text, settings);
+  return pastedOf(settings);
+}
+
+/** Forwarded ports replace the endpoints, which are then those inside Kubernetes, unless the text uses one already. */
+function withForwarded(pasted: Pasted | null, text: string): Pasted | null {
+  const endpoints = pasted?.connection.endpoints ?? [];
+  const forwarded = forwardedIn(text, endpoints.map(portOf)).slice(0, MAX_PASTED_ENDPOINTS);
+  const localPorts = forwarded.map(({ address }) => portOf(address));
+  const isForwarded = (endpoint: string) =>
+    isLoopback(hostOf(endpoint)) && localPorts.includes(portOf(endpoint));
+  if (forwarded.length === 0 || endpoints.some(isForwarded)) return pasted;
+  const { connection = {}, notes = [] } = pasted ?? {};
+  return withEndpoints(
+    { connection, notes: endpoints.length > 0 ? [...notes, { kind: 'forwarded', endpoints }] : notes },
+    forwarded.map(({ address }) => address),
+  );
+}
+
+function withEndpoints({ connection, notes }: Pasted, addresses: readonly string[]): Pasted {
+  const { endpoints, ca, certificate, skipVerify } = connection;
+  const secure =
+    endpoints?.some((each) => each.startsWith('https:')) ?? Boolean(ca ?? certificate ?? skipVerify);
+  return { connection: { ...connection, endpoints: [...new Set(addresses.map(schemed(secure)))] }, notes };
+}
+
+function portOf(address: string): string {
+  return /:(\d+)\/?$/.exec(address)?.[1] ?? '';
+}
+
+function hostOf(endpoint: string): string {
+  return endpoint.replace(/^[a-z]+:\/\/|:\d+\/?$/gi, '');
 }
 
 /** `user:password@host:port`, and nothing else. */
@@ -103,14 +151,12 @@ function pastedOf(settings: Settings): Pasted | null {
   if (!settings.recognized && !url) return null;
   const missing: (readonly string[])[] = [];
   const origins = ORIGINS.filter((origin) => isUsable(origin, settings));
+  const wordFrom = (from: readonly Origin[], option: Option) =>
+    from.map((origin) => settings.of(origin).get(option)).find((word) => word !== undefined);
   const valueFrom = (from: readonly Origin[]) => (option: Option) => {
-    for (const origin of from) {
-      const word = settings.of(origin).get(option);
-      if (!word) continue;
-      if (word.missing.length === 0) return word.text;
-      missing.push(missingIn(word, option === 'user' || option === 'password'));
-      return undefined;
-    }
+    const word = wordFrom(from, option);
+    if (!word || word.missing.length === 0) return word?.text;
+    missing.push(missingIn(word, false));
     return undefined;
   };
   const value = valueFrom(origins);
@@ -123,7 +169,6 @@ function pastedOf(settings: Settings): Pasted | null {
   if (url) missing.push(missingIn(url, false));
   const isServer = withFiles === 'server';
   const isPairAsked = !isServer || asksForCertificates(settings);
-  const [user, ofUser] = splitLogin(value('user'));
   const missingBefore = missing.length;
   const [ca, certificate, key] = [
     file('ca'),
@@ -149,16 +194,22 @@ function pastedOf(settings: Settings): Pasted | null {
   const addresses = [...(ofUrl ? [ofUrl] : []), ...listed];
   const ofAddress = addresses.find((each) => each.user !== undefined);
   const inside = endpoints.map(({ place, endpoint }) => insideOf(endpoint, settings.containers, place));
-  const reached = endpoints.map(({ endpoint }, at) => atPublished(endpoint, inside[at]));
+  const reached =
+    listed.length > 0
+      ? endpoints.map(({ endpoint }, at) => atPublished(endpoint, inside[at]))
+      : settings.published.slice(0, MAX_PASTED_ENDPOINTS).map(schemed(secure));
   const srv = value('srv');
-  const login = user ?? ofAddress?.user;
-  const password = value('password') ?? (user ? ofUser : ofAddress?.password);
-  const unset = [...new Set(missing.flat())];
+  const { missingForUser, missingForPassword, ...login } = loginOf({
+    user: wordFrom(origins, 'user'),
+    password: wordFrom(origins, 'password'),
+    ofAddress,
+    rootPassword: settings.rootPassword,
+  });
+  const unset = [...new Set([...missingForUser, ...missing.flat()])];
   return {
     connection: {
       ...(reached.length > 0 && { endpoints: [...new Set(reached)] }),
-      ...(login && { user: login }),
-      ...(login && password !== undefined && { password }),
+      ...login,
       ...(ca && { ca }),
       ...(certificate && { certificate }),
       ...(key && { key }),
@@ -166,6 +217,7 @@ function pastedOf(settings: Settings): Pasted | null {
     },
     notes: [
       ...(unset.length > 0 ? [{ kind: 'missing' as const, names: unset }] : []),
+      ...(missingForPassword.length > 0 ? [{ kind: 'password' as const, names: missingForPassword }] : []),
       ...(origins.includes('client') && settings.unknown.size > 0
         ? [{ kind: 'unknown' as const, names: [...settings.unknown] }]
         : []),
@@ -175,19 +227,6 @@ function pastedOf(settings: Settings): Pasted | null {
       ...containerNotes(inside.filter((each) => each !== null)),
     ],
   };
-}
-
-/**
- * The variables of a word that have no value, for showing. In the middle of a login, as in `root:pa$word`, a variable
- * is probably the rest of a password, so it is not named.
- */
-function missingIn({ text, missing }: Word, isLogin: boolean): readonly string[] {
-  const loginEnd = isLogin ? text.length : text.lastIndexOf('@');
-  if (loginEnd > MAX_LOGIN_LENGTH) return missing.length > 0 ? ['$…'] : [];
-  return [...new Set(missing)].map((name) => {
-    const at = text.slice(0, loginEnd + name.length).indexOf(name);
-    return at > 0 && at < loginEnd && !/[:/]/.test(text.charAt(at - 1)) ? '$…' : name;
-  });
 }
 
 /** The addresses of a list, each apart from its login: a password must not be written into the field for endpoints. */
@@ -235,13 +274,6 @@ function asksForCertificates(settings: Settings): boolean {
 /** Patroni's variables have each address in quotes of its own. */
 function splitList(text: string): readonly string[] {
   return text.split(/[\s,'"]+/).filter(Boolean);
-}
-
-/** `name:password`; the password may contain colons. */
-function splitLogin(login: string | undefined): readonly [string | undefined, string | undefined] {
-  if (login === undefined) return [undefined, undefined];
-  const colon = login.indexOf(':');
-  return colon < 0 ? [login, undefined] : [login.slice(0, colon), login.slice(colon + 1)];
 }
 
 const schemed = (secure: boolean) => (endpoint: string) =>

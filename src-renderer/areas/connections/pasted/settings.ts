@@ -7,7 +7,7 @@ import {
   SWITCHES,
   variableFor,
 } from './names';
-import { Container, containersOf } from './containers';
+import { CLIENT_PORT, Container, containersOf } from './containers';
 import { END, Scope, shellWords, type Word } from './shell-words';
 import { userOfUrl } from './url';
 import { type Entry, yamlEntries } from './yaml';
@@ -50,11 +50,18 @@ export class Settings {
   readonly unknown = new Set<string>();
   /** By their place: see `ServerAddress`. */
   containers = new Map<string, Container>();
+  /** What a server's image sets as the password of `root`. */
+  rootPassword: Word | undefined;
   #named = false;
 
   /** Whether the text says anything about etcd. */
   get recognized(): boolean {
-    return this.#named || this.of('client').has('endpoints');
+    return this.#named || this.of('client').has('endpoints') || this.published.length > 0;
+  }
+
+  /** Where the containers publish etcd's usual port: `host:port`. */
+  get published(): readonly string[] {
+    return [...this.containers.values()].flatMap((container) => container.published(CLIENT_PORT) ?? []);
   }
 
   /** The text names etcdctl or a variable of it. */
@@ -126,6 +133,8 @@ export function readYaml(text: string, settings: Settings): void {
       words.push(word);
       readClient(path.slice(0, -1), word, settings);
     } else if (hasCommand(value)) reader.read(shellWords(value, scope), settings.place);
+    // The values of Bitnami's chart.
+    else if (name === 'rootPassword' && above === 'rbac') reader.assign('ETCD_ROOT_PASSWORD', word);
     else if (NAMES.server[name] && above !== 'peer-transport-security')
       settings.set('server', NAMES.server[name], word);
     else readClient(path, word, settings);
@@ -246,6 +255,10 @@ class ShellReader {
   /** Takes the variable over, for those that follow and as a setting. */
   assign(name: string, value: Word): void {
     this.#scope.set(name, value);
+    if (name === 'ETCD_ROOT_PASSWORD' && value.text !== '') {
+      this.#settings.rootPassword = value;
+      this.#settings.recognize();
+    }
     // etcd itself has no such variable.
     const setting = variableFor(name, this.#scope.has('ETCD_ENDPOINTS'));
     if (setting) this.#settings.set(setting.origin, setting.option, value);
