@@ -126,6 +126,18 @@ it('two edits of a compressed value are merged', async () => {
   expect(gunzipSync(await stored(key)).toString()).toBe('a: mine\nb: 1\nc: mine\nd: 1\ne: theirs\n');
 });
 
+it('text in GBK is edited in that charset', async () => {
+  await put('/gbk', Buffer.from('c4e3bac3', 'hex'));
+  await view.open('/gbk');
+  await view.press('Show as');
+  await page.getByRole('menuitemcheckbox', { name: 'GBK' }).press('Enter');
+  await view.says('你好');
+  await view.replace('好', '们');
+  await view.keyboard.press('Control+s');
+  await saved();
+  expect((await stored('/gbk')).toString('hex')).toBe('c4e3c3c7');
+});
+
 it('YAML is validated before a save, formatted, and compared', async () => {
   await view.open('/checked.yaml');
   await view.replace('1', '   [2');
