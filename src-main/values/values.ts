@@ -17,6 +17,7 @@ import { isPlainText } from '@shared/values/plain';
 import { asBuffer } from '../base/bytes/buffer';
 import { Failure, isFailure } from '../base/failure';
 import { EventLoopYielder } from '../base/scheduling/slices';
+import { maskedValue } from '../base/secrets/verdict';
 import type { Extent, Subject, TaskInput } from './decoding/tasks';
 import type { BoundMessage } from './format/format';
 import { fieldsAt, hexLine, objectInJson, previewOf } from './format/preview';
@@ -33,7 +34,7 @@ interface Asked extends Pair {
 
 /** How the values of a list are read. */
 interface Reading<T> {
-  readonly plain: (value: Buffer) => T;
+  readonly plain: (value: Buffer, key: Uint8Array) => T;
   /** Answers for the first values of a batch, at least one. */
   readonly inThread: (batch: readonly Subject[]) => Promise<T[]>;
   readonly tooComplex: (subject: Subject) => T;
@@ -102,24 +103,24 @@ export class Values {
 
   /**
    * Saves a window from sending a value back. A binary value is decoded on its way there; when that fails, the window asks
-   * itself. A text must not wait for the thread, so a small one gets a ticket for `decodeSent`.
+   * itself. A text must not wait for the thread, so a small one gets a ticket for `decodeSent`. What is not
+   * decoded comes with its secrets masked, if it has any.
    */
   async ahead(
     connection: ConnectionRef,
     { key, value }: Pair,
     signal?: AbortSignal,
-  ): Promise<{ readonly decoded?: DecodedValue; readonly ticket?: string }> {
+  ): Promise<{ readonly decoded?: DecodedValue; readonly ticket?: string; readonly masked?: string }> {
     const asked = { connection, key, value, steps: [], further: true };
-    if (!isUtf8(value))
-      return this.decode(asked, signal).then(
-        (decoded) => ({ decoded }),
-        () => ({}),
-      );
-    if (value.length > SMALL_TEXT) return {};
+    const decoded = isUtf8(value) ? null : await this.decode(asked, signal).catch(() => null);
+    if (decoded) return { decoded };
+    const masked = maskedValue(key, value);
+    const verdict = masked === null ? {} : { masked };
+    if (value.length > SMALL_TEXT || !isUtf8(value)) return verdict;
     const ticket = randomUUID();
     this.#sent.set(ticket, asked);
     for (const old of [...this.#sent.keys()].slice(0, -MAX_SENT)) this.#sent.delete(old);
-    return { ticket };
+    return { ...verdict, ticket };
   }
 
   /** See `values.decodeSent` of the contract. */
@@ -149,7 +150,7 @@ export class Values {
   /** What a list shows of each value. */
   previews(connection: ConnectionRef, pairs: readonly Pair[], signal?: AbortSignal): Promise<ValuePreview[]> {
     return this.#each(connection, pairs, {
-      plain: (value) => previewOf(value, [], objectInJson(value)),
+      plain: (value, key) => previewOf(value, [], objectInJson(value), key),
       inThread: (batch) => this.#lists.run('previews', batch, signal),
       tooComplex: ({ value }) => ({ steps: [], fact: null, line: hexLine(asBuffer(value)) }),
       maxBytes: MAX_DECODED,
@@ -178,10 +179,10 @@ export class Values {
     for (const [at, pair] of pairs.entries()) {
       const [value, message] = [asBuffer(pair.value), this.#messageOf(connection, pair.key)];
       const isPlain = !message && value.length <= SMALL && isUtf8(value) && isPlainText(value.toString());
-      if (isPlain) results[at] = reading.plain(value);
+      if (isPlain) results[at] = reading.plain(value, pair.key);
       else if (value.length > (reading.maxBytes ?? Infinity))
         results[at] = reading.tooComplex({ message, value });
-      else others.push({ at, message, value });
+      else others.push({ at, message, key: new Uint8Array(pair.key), value });
       if (yielder.isDue) await yielder.yieldNow();
     }
     const answers = await inBatches(others, reading);
@@ -228,5 +229,5 @@ function batchOf(subjects: readonly Subject[]): Subject[] {
   let bytes = 0;
   return subjects
     .filter(({ value }, at) => (bytes += value.length) <= BATCH.bytes || at === 0)
-    .map(({ message, value }) => ({ message, value: new Uint8Array(value) }));
+    .map((subject) => ({ ...subject, value: new Uint8Array(subject.value) }));
 }

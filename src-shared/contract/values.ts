@@ -96,6 +96,8 @@ export const decodedValue = v.object({
   /** The language of the content, when the last step has written it. */
   language: v.nullable(language),
   fact: v.nullable(valueFact),
+  /** What is shown of the content until the user asks for its secrets; absent when it has none. */
+  masked: v.optional(v.string()),
   /** For the value and after each step: the formats that can read it. */
   choices: v.array(v.array(formatName)),
   /** What a content of 8 or 16 bytes could be. */

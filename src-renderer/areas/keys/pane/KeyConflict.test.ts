@@ -60,6 +60,7 @@ it('"Show anyway" is busy until the content arrives', async () => {
 
 it('secrets of both sides are hidden until they are asked for, also in the merge', async () => {
   const url = (password: string) => `postgres://ada:${password}@db/shop`;
+  fakeEngine.values.decode.mockResolvedValue({ ...undecoded, masked: url('••••••••') });
   const conflict = mount(KeyConflict, {
     props: {
       connection: { kind: 'local', cluster: 'c' },

@@ -241,6 +241,7 @@ defineExpose({ focus });
         <template #notes><FormatNotes :view="view" :is-edited="draft !== null" /></template>
         <UiIconButton
           v-if="draft"
+          :disabled="view.isMasked.value"
           :icon="FileDiff"
           :label="t('values.changes.open')"
           @click="reviewing = true"

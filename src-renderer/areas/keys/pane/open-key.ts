@@ -274,10 +274,12 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     keys.keepDraft(connection, key, next);
   }
 
-  function load(value: Uint8Array, seen: KeyValue | null): void {
+  function load(value: Uint8Array, seen: KeyValue | null, isHidden?: boolean): void {
     const base = current.value && seen;
     keep(
-      base && bytesEqual(base.value, value) ? null : { ...draftWith(key, value, autoMode(value, key)), base },
+      base && bytesEqual(base.value, value)
+        ? null
+        : { ...draftWith(key, value, autoMode(value, key)), base, isHidden },
     );
   }
 
@@ -403,7 +405,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       saveError.value = misfit.value = null;
       keys.discardDraft(connection, key);
     },
-    restore: () => load(known.value?.value ?? NOTHING, null),
+    restore: () => load(known.value?.value ?? NOTHING, null, view.isMasked.value),
     reload: () => refresh('asked'),
     // A key known to be deleted is created, which overwrites nobody's value.
     save: (edit) => write(state.value.kind === 'absent' ? null : ((edit ?? draft.value)?.base ?? null), edit),

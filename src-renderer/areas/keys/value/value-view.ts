@@ -1,6 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { MAX_UNASKED, type Obstacle } from '@shared/contract/values';
+import { MASK } from '@shared/values/secrets';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { useFrameLater } from '../../../rpc/batch';
 import { engine } from '../../../rpc/engine';
@@ -39,19 +40,22 @@ export function useValueView(
   );
 
   /** A user who edits a value has already seen it. */
-  const isRevealed = ref(draft() !== null);
-  watch(draft, () => (isRevealed.value = true), { flush: 'sync' });
+  const isRevealed = ref(started !== null && !started.isHidden);
+  watch(draft, (edit) => (isRevealed.value ||= edit !== null && !edit.isHidden), { flush: 'sync' });
   // An edit that grows past the limit stays on the screen after its save.
   watch(draft, (edit) => {
     const isLarge = edit?.decoded !== undefined && (edit.bytes?.length ?? 0) > MAX_UNASKED;
     if (isLarge && !route.value.anySize) route.value = { ...route.value, anySize: true };
   });
-  const masked = computed(() => (now.value && !draft() ? maskedText(now.value, mode.value) : null));
+  const masked = computed(() => {
+    if (draft()) return draft()?.isHidden ? MASK : null;
+    return now.value && maskedText(now.value, mode.value);
+  });
   const isMasked = computed(() => masked.value !== null && !isRevealed.value);
   const shown = computed<ValueText>(() => {
+    if (isMasked.value) return { text: masked.value ?? '', as: 'exact' };
     const edit = draft();
-    if (edit) return shownOf(edit);
-    return isMasked.value ? { text: masked.value ?? '', as: 'exact' } : showValue(content.value, mode.value);
+    return edit ? shownOf(edit) : showValue(content.value, mode.value);
   });
 
   /** The last verdict holds for the next value of the same steps until its own arrives: a save checks again. */
@@ -77,7 +81,7 @@ export function useValueView(
     return verdict.value?.steps === steps.value.join() ? verdict.value.obstacle : 'unknown';
   });
   const isLocked = computed(() => {
-    if (draft()) return false;
+    if (draft()) return isMasked.value;
     if (isMasked.value || obstacle.value === 'unknown') return true;
     return obstacle.value !== null && obstacle.value.why !== 'recompressed';
   });
