@@ -31,6 +31,10 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
       const lent = keys.use(input.connection);
       return serveLive(lent.value.status, signal, lent);
     }),
+    listedCount: os.listedCount.handler(({ input, signal }) => {
+      const lent = keys.use(input.connection);
+      return serveLive(lent.value.keys.countOf(input.prefix), signal, lent);
+    }),
     contents: contentsRouter(os.contents, contents),
     sorted: sortedRouter(os.sorted, contents, trees),
     reload: os.reload.handler(({ input }) => keys.reload(input.connection)),

@@ -46,7 +46,7 @@ const {
   /** `grid` when there are buttons in its rows. */
   role?: 'listbox' | 'grid' | undefined;
 }>();
-const follow = defineModel<boolean>('follow', { default: false });
+const follow = defineModel<boolean | undefined>('follow', { default: undefined });
 const active = defineModel<number | null>('active', { default: null });
 const emit = defineEmits<{ choose: [index: number]; type: [] }>();
 

@@ -301,6 +301,8 @@ export type KeyChange = v.InferOutput<typeof keyChange>;
 export const keys = {
   search,
   status: live(v.object({ connection: connectionRef }), keysStatus),
+  /** How many of the listed keys have a prefix. Asks nothing of the cluster; `status` says how complete the list is. */
+  listedCount: live(v.object({ connection: connectionRef, prefix: bytes }), count),
   contents,
   /** Lists all keys again, including the ranges that the user may read. */
   reload: procedure.input(v.object({ connection: connectionRef })).output(v.void()),

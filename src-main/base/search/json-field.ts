@@ -15,8 +15,7 @@ const STRING_OR_BLANKS = /("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g;
  * name, the last counts.
  */
 export function fieldOf(path: string): (value: Buffer) => Buffer | null {
-  const steps = withoutRoot(path).matchAll(/(["'])(.*?)\1|[^.[\]]+/g);
-  const names = [...steps].map(([plain, , quoted]) => quoted ?? plain);
+  const names = namesIn(path);
   return (value) => {
     if (value.length > MAX_PARSED || !/^\s*([[{]|$)/.test(value.toString('latin1', 0, 8))) return null;
     const json = value.toString();
@@ -28,6 +27,12 @@ export function fieldOf(path: string): (value: Buffer) => Buffer | null {
     // Parsing rounds IDs of 64 bits and respells other numbers, so these are cut out of the text. That takes a second pass.
     return Buffer.from(names.reduce(childTextOf, json).replace(STRING_OR_BLANKS, '$1'));
   };
+}
+
+/** The names and indexes along a path. */
+export function namesIn(path: string): string[] {
+  const steps = withoutRoot(path).matchAll(/(["'])(.*?)\1|[^.[\]]+/g);
+  return [...steps].map(([plain, , quoted]) => quoted ?? plain);
 }
 
 function childOf(parent: unknown, name: string): unknown {

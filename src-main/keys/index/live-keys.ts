@@ -1,6 +1,7 @@
 import { prefixEnd } from '@shared/bytes';
 import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
+import type { Live } from '../../base/live';
 import { Failure } from '../../base/failure';
 import type { KeyRun } from '../../base/bytes/key-run';
 import { KeyIndex } from './key-index';
@@ -57,6 +58,18 @@ export class LiveKeys {
     if (this.#told === this.index.version) return;
     this.#told = this.index.version;
     this.#changes.emit();
+  }
+
+  /** How many keys begin with `prefix`. Each read costs two binary searches. */
+  countOf(prefix: Uint8Array): Live<number> {
+    const { index } = this;
+    return {
+      get value() {
+        const { from, to } = prefixOrdinals(index, prefix);
+        return to - from;
+      },
+      onChange: (listener) => this.onChange(listener),
+    };
   }
 
   /** Calls `listener` at each edit; `key` is valid during the call only. */

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { fieldOf, MAX_PARSED } from '../../base/search/json-field';
 import { truncated } from '../../base/bytes/truncate';
 import { maskedStart, maskedValue, NO_KEY } from '../../base/secrets/verdict';
+import { yamlFieldsAt } from './yaml-fields';
 
 /** Characters of a preview, and the bytes of one in hex. */
 const [LINE, HEX_BYTES] = [200, 32];
@@ -53,12 +54,14 @@ export function judgedKey(key: Uint8Array, fact: ValueFact | null): Uint8Array {
   return fact?.is === 'encrypted' ? NO_KEY : key;
 }
 
-/** The start of each JSON field of a content, with secrets masked; null for one that it lacks. */
+/** The start of each JSON or YAML field of a content, with secrets masked; null for one that it lacks. */
 export function fieldsAt(paths: readonly string[]): (content: Buffer, key?: Uint8Array) => (string | null)[] {
-  const readers = paths.map(fieldOf);
+  const [readers, readYaml] = [paths.map(fieldOf), yamlFieldsAt(paths)];
   return (content, key = NO_KEY) => {
     const masked = Buffer.from(content.length > MAX_PARSED ? '' : (maskedValue(key, content) ?? content));
-    return readers.map((read) => read(masked)).map((field) => field && truncated(field.toString()));
+    const isJson = /^\s*([[{]|$)/.test(masked.toString('latin1', 0, 8));
+    const fields = isJson ? readers.map((read) => read(masked)) : readYaml(masked.toString());
+    return fields.map((field) => field && truncated(field.toString()));
   };
 }
 

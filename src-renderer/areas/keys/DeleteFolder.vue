@@ -26,7 +26,7 @@ import { useAttempt } from '../../actions/attempt';
 import { failureOf } from '../../rpc/failure';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
-import { usePrefixCount } from './folder/prefix-count';
+import { usePrefixCount } from './prefix-count';
 import { useRemovalJob } from './removal-job';
 
 /**

@@ -9,6 +9,7 @@ import { registerCommands } from '../../actions/commands';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiResizeHandle from '../../ui/UiResizeHandle.vue';
 import FolderPane from './folder/FolderPane.vue';
+import FolderTable from './folder/FolderTable.vue';
 import KeyDialogs from './KeyDialogs.vue';
 import KeyPane from './pane/KeyPane.vue';
 import { providePreviews } from './preview/previews';
@@ -189,15 +190,26 @@ registerCommands(() => {
         @reveal="reveal"
         @closed="panel?.focus()"
       />
-      <KeyPane
-        v-if="selection?.kind === 'key'"
-        ref="pane"
-        :key="toText(selection.path)"
-        :connection="connection"
-        :path="selection.path"
-        :tree-error="panel?.error"
-        @removed="show(null)"
-      />
+      <div v-if="selection?.kind === 'key'" :key="toText(selection.path)" class="flex min-h-0 flex-col">
+        <KeyPane
+          ref="pane"
+          class="flex-1"
+          :connection="connection"
+          :path="selection.path"
+          :tree-error="panel?.error"
+          @removed="show(null)"
+        />
+        <FolderTable
+          v-if="panel?.tree && subjectOf(selection).kind === 'both'"
+          :key="panel.tree"
+          class="border-t border-line pt-2"
+          :connection="connection"
+          :tree="panel.tree"
+          :path="selection.path"
+          :shown-error="panel.error"
+          @open="openRow"
+        />
+      </div>
       <FolderPane
         v-else-if="selection"
         :key="`folder ${toText(selection.path)}`"

@@ -122,6 +122,13 @@ test('following stops when the user scrolls up, and resumes at the end', async (
   expect(told.follow).toBe(true);
 });
 
+test('a list that was not asked to follow stays in place when it grows at its end', async () => {
+  const { list, setProps } = await show({ length: 3 });
+  await press(list, 'End');
+  await setProps({ length: 1000 });
+  expect(selected(list)?.textContent).toBe('row 2');
+});
+
 test('rows dropped before the first do not move the visible ones', async () => {
   const { list, setProps } = await show({ length: 1000, dropped: 0 });
   await scrollTo(list, 22 * 500);

@@ -20,7 +20,7 @@ import {
  * is arithmetic and a length of millions costs nothing. Rows are addressed by index; the slot `row` draws a
  * row.
  *
- * `follow` sticks to the end. It turns off when the user scrolls up or moves above the last row, and on again
+ * `follow` sticks to the end; a list without that model never does. It turns off when the user scrolls up or moves above the last row, and on again
  * at the end. `dropped` is how many rows were dropped before the first: the visible rows stay in place.
  * `active` is the row with the keyboard focus (arrows, PageUp, PageDown, Home, End); Enter and a double click
  * emit `choose`, and a character that is typed emits `type` before it is written anywhere.
@@ -53,7 +53,7 @@ const {
   chosen?: ((index: number) => boolean) | undefined;
   several?: boolean | undefined;
 }>();
-const follow = defineModel<boolean>('follow', { default: false });
+const follow = defineModel<boolean | undefined>('follow', { default: undefined });
 const active = defineModel<number | null>('active', { default: null });
 const emit = defineEmits<{ choose: [index: number]; type: [] }>();
 
@@ -133,6 +133,10 @@ function moveTo(target: number): void {
 /** Half a row of tolerance: a list scrolled to the end by hand is rarely exact to the pixel. */
 const atEnd = () => maxOffset(list.value) - offset.value < rowHeight / 2;
 
+function setFollow(on: boolean): void {
+  if (follow.value !== undefined) follow.value = on;
+}
+
 function onScroll(): void {
   const element = scroller.value;
   if (!element || Math.abs(element.scrollTop - placed) < 1) return;
@@ -140,7 +144,7 @@ function onScroll(): void {
   viewport.value = element.clientHeight;
   placed = element.scrollTop;
   offset.value = clampOffset(element.scrollTop * scaleOf(list.value), list.value);
-  follow.value = atEnd();
+  setFollow(atEnd());
 }
 
 /** Beyond the height cap, one wheel notch would skip rows, so there we scroll the content instead of the bar. */
@@ -148,7 +152,7 @@ function onWheel(event: WheelEvent): void {
   if (event.ctrlKey || contentHeight(list.value) === elementHeight(list.value)) return;
   event.preventDefault();
   moveTo(offset.value + event.deltaY * (event.deltaMode === 1 ? rowHeight : 1));
-  follow.value = atEnd();
+  setFollow(atEnd());
 }
 
 function onKeydown(event: KeyboardEvent): void {
@@ -167,7 +171,7 @@ function onKeydown(event: KeyboardEvent): void {
   event.preventDefault();
   activate(row, extending(event));
   moveTo(offsetShowing(row, offset.value, list.value));
-  follow.value = row === length - 1 && atEnd();
+  setFollow(row === length - 1 && atEnd());
 }
 
 /** A click on a button in a row only presses the button. */
@@ -193,7 +197,7 @@ function onDblclick(event: MouseEvent): void {
 function reveal(index: number): void {
   if (!isSelected(index)) activate(index);
   moveTo(offsetShowing(index, offset.value, list.value));
-  follow.value = atEnd();
+  setFollow(atEnd());
 }
 defineExpose({ reveal, selection: () => selected.value });
 

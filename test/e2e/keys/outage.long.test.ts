@@ -32,7 +32,7 @@ it('an empty folder that gets a key is counted again, and can be deleted', async
   await view.goTo('prefix', '/app/');
   await says('No keys start with this');
   await cluster.etcdctl(['put', '/app/a', 'x']);
-  await says('One key, counted at revision 3');
+  await says('One key.');
   expect(await view.button('Delete folder…').isEnabled()).toBe(true);
 });
 

@@ -21,7 +21,7 @@ export class ContentsView {
   }
 
   get field(): Locator {
-    return this.page.getByRole('textbox', { name: 'JSON field' });
+    return this.page.getByRole('textbox', { name: 'JSON or YAML field' });
   }
 
   title(column: string): Locator {

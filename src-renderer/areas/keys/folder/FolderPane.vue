@@ -1,24 +1,18 @@
 <script setup lang="ts">
-import { ChevronsUpDown, Copy, CopyPlus, Eye, FolderX, Plus, RefreshCw } from '@lucide/vue';
+import { ChevronsUpDown, Copy, CopyPlus, Eye, FolderX, Plus } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
-import { computed, ref, watch } from 'vue';
-import { repeats } from '../../../i18n/failure-text';
+import { computed } from 'vue';
 import { t } from '../../../i18n/text';
-import { engine } from '../../../rpc/engine';
-import { useLiveOf } from '../../../rpc/live';
 import KeyText from '../../../values/KeyText.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
-import UiFailure from '../../../ui/UiFailure.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
-import { formatNumber } from '../../../words/format';
 import { copyPrefix } from '../actions/copy';
-import { useStoppedCluster } from '../../../members/stopped';
 import FolderTable from './FolderTable.vue';
 import LeasedCount from './LeasedCount.vue';
-import { usePrefixCount } from './prefix-count';
+import { useFolderCount } from './folder-count';
 import { type KeySubject, useKeyActions } from '../actions/key-actions';
 
 /** A folder: its prefix, how many keys start with it, and the actions on all of them. */
@@ -37,27 +31,7 @@ const {
 }>();
 const emit = defineEmits<{ expand: []; open: [row: TreeRow] }>();
 const actions = useKeyActions();
-const { counted, error, busy, count } = usePrefixCount(() => ({ connection, prefix: path }));
-void count();
-const stopped = useStoppedCluster();
-
-const { state: status } = useLiveOf(
-  () => connection,
-  (to, signal) => engine.keys.status({ connection: to }, { signal }),
-);
-// After a restore or a change of roles, the count is out of date.
-watch(status, (now, before) => {
-  if (!now || !before || now.relisted?.at === before.relisted?.at) return;
-  counted.value = null;
-  void count();
-});
-const hasRows = ref(false);
-watch(
-  () => hasRows.value && counted.value?.count === 0,
-  (isRefuted) => isRefuted && count(),
-);
-// The last key is gone.
-watch(hasRows, (isFilled) => !isFilled && counted.value?.count !== 0 && count());
+const { keys, text: countText } = useFolderCount(connection, path);
 
 const name = toText(path);
 const folder: KeySubject = { kind: 'folder', path, exists: true };
@@ -75,39 +49,10 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
           <UiIconButton :icon="Copy" :label="t('keys.folder.copy')" @click="copyPrefix(path)" />
         </header>
         <div class="flex min-h-6 items-center gap-1 text-sm text-ink-muted">
-          <p role="status">
-            <template v-if="counted === null && stopped">{{
-              t('keys.folder.stopped', { cluster: stopped.name })
-            }}</template>
-            <template v-else-if="counted === null">{{
-              t(error ? 'keys.folder.notCounted' : 'keys.folder.counting')
-            }}</template>
-            <template v-else-if="counted.count === 0">{{ t('keys.folder.none') }}</template>
-            <template v-else>{{
-              t(
-                'keys.folder.count',
-                { n: formatNumber(counted.count), revision: formatNumber(counted.revision) },
-                counted.count,
-              )
-            }}</template>
-          </p>
-          <UiIconButton
-            :icon="RefreshCw"
-            size="sm"
-            :busy="busy"
-            :label="t('keys.folder.again')"
-            @click="count"
-          />
-          <LeasedCount
-            v-if="counted?.count"
-            :key="counted.revision"
-            :connection="connection"
-            :path="path"
-            :keys="counted.count"
-          />
+          <p role="status">{{ countText }}</p>
+          <LeasedCount v-if="keys" :connection="connection" :path="path" :keys="keys" />
         </div>
       </div>
-      <UiFailure v-if="error && !stopped && !repeats(error, treeError)" :error="error" />
       <div class="flex flex-wrap gap-2">
         <UiButton
           size="sm"
@@ -131,7 +76,7 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
           size="sm"
           class="destroys"
           :icon="FolderX"
-          :disabled="refusal !== null || counted?.count === 0"
+          :disabled="refusal !== null || keys === 0"
           :title="refusal ?? undefined"
           @click="actions.run('removeFolder', folder)"
         >
@@ -150,8 +95,7 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
       :connection="connection"
       :tree="tree"
       :path="path"
-      :shown-error="stopped ? null : error"
-      @filled="(isFilled) => (hasRows = isFilled)"
+      :shown-error="treeError"
       @open="(row) => emit('open', row)"
     />
   </section>

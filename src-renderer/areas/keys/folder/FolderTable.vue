@@ -3,7 +3,7 @@ import { Folder, FolderKey, KeyRound } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
-import { computed, watch } from 'vue';
+import { computed } from 'vue';
 import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import { useFollowedRow } from '../../../lists/followed-row';
@@ -27,10 +27,10 @@ const { connection, tree, path, shownError } = defineProps<{
   /** The name of the open tree. */
   tree: string;
   path: Uint8Array;
-  /** The failure that stands above the table, which the table does not repeat. */
+  /** The failure that the tree shows, which the table does not repeat. */
   shownError: unknown;
 }>();
-const emit = defineEmits<{ open: [row: TreeRow]; filled: [hasRows: boolean] }>();
+const emit = defineEmits<{ open: [row: TreeRow] }>();
 
 const look = useFolderLook(connection, path);
 const { fields, sort } = look;
@@ -51,10 +51,6 @@ const columns = useFolderColumns(
 );
 const list = useFolderRows(connection, { tree, path }, () => sort.value, valuePreviews);
 const active = useFollowedRow(list, ({ row }) => toText(row.path));
-watch(
-  () => list.length.value > 0,
-  (hasRows) => emit('filled', hasRows),
-);
 const error = computed(() => {
   const own = list.sorting.value?.failure ?? valuePreviews.error.value;
   return repeats(own, shownError) ? null : own;

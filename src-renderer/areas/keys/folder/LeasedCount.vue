@@ -1,14 +1,16 @@
 <script setup lang="ts">
+import { RefreshCw } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MAX_PEEKED } from '@shared/contract/contents';
-import { onScopeDispose, ref } from 'vue';
+import { onScopeDispose, ref, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
+import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
 
-/** How many of a folder's keys have a lease, at any depth. Remounted for each count of its keys. */
+/** How many of a folder's keys have a lease, at any depth. */
 const { connection, path, keys } = defineProps<{
   connection: ConnectionRef;
   path: Uint8Array;
@@ -17,6 +19,8 @@ const { connection, path, keys } = defineProps<{
 
 /** A count that nobody asked for must not fill a slow link for longer than this. Milliseconds. */
 const PEEK_MS = 5000;
+/** A small folder is counted again when its number of keys has not changed for this long. Milliseconds. */
+const CALM_MS = 1000;
 const leased = ref<number | null>(null);
 const running = ref<'peekLeased' | 'countLeased' | null>(null);
 let abort = new AbortController();
@@ -44,13 +48,24 @@ async function peek(): Promise<void> {
   clearTimeout(limit);
 }
 if (keys <= MAX_PEEKED.keys) void peek();
+watch(
+  () => keys,
+  (now, _, onCleanup) => {
+    if (now > MAX_PEEKED.keys) return;
+    const calm = setTimeout(() => {
+      if (!running.value) void peek();
+    }, CALM_MS);
+    onCleanup(() => clearTimeout(calm));
+  },
+);
 </script>
 
 <template>
-  <span aria-live="polite">
-    <template v-if="leased !== null">{{
-      t('contents.leased.count', { n: formatNumber(leased) }, leased)
-    }}</template>
+  <span class="flex items-center gap-1" aria-live="polite">
+    <template v-if="leased !== null && running !== 'countLeased'">
+      {{ t('contents.leased.count', { n: formatNumber(leased) }, leased) }}
+      <UiIconButton :icon="RefreshCw" size="sm" :label="t('keys.folder.again')" @click="toggle" />
+    </template>
     <UiButton
       v-else-if="running !== 'peekLeased'"
       size="sm"

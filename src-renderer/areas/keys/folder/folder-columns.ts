@@ -7,6 +7,7 @@ import { computed, shallowRef, watch } from 'vue';
 import { nameOf } from '../../../connection/choice';
 import { t, type TextsIn } from '../../../i18n/text';
 import { type ListColumns, useColumns } from '../../../lists/columns';
+import { preferences } from '../../../settings/preferences';
 import { type Column, sortedBy } from '../../../ui/list/columns';
 
 const storedLook = v.pipe(
@@ -16,17 +17,18 @@ const storedLook = v.pipe(
 );
 
 /**
- * The JSON fields and the order of one folder's table, saved in this window's storage. An order does not carry over to
+ * The fields and the order of one folder's table, kept as a preference. An order does not carry over to
  * other folders, because sorting reads all of their values.
  */
 export function useFolderLook(connection: ConnectionRef, path: Uint8Array) {
   const name = `quorate.keys.folder ${nameOf(connection)} ${toText(path)}`;
-  const stored = v.safeParse(storedLook, localStorage.getItem(name));
+  const stored = v.safeParse(storedLook, preferences.get(name));
   const fields = shallowRef<readonly string[]>(stored.success ? stored.output.fields : []);
   const sort = shallowRef(stored.success ? stored.output.sort : null);
   watch([fields, sort], () => {
     if (sort.value?.by.startsWith('.') && !fields.value.includes(sort.value.by)) sort.value = null;
-    localStorage.setItem(name, JSON.stringify({ fields: fields.value, sort: sort.value }));
+    const isPlain = fields.value.length === 0 && sort.value === null;
+    preferences.set(name, isPlain ? null : JSON.stringify({ fields: fields.value, sort: sort.value }));
   });
   return { fields, sort };
 }

@@ -2,6 +2,7 @@ import { toText } from '@shared/bytes';
 import type { RemoveResult } from '@shared/contract/keys';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
+import { unsavedPreferences } from '../../../settings/preferences';
 import { toasts } from '../../../ui/overlays/toast';
 import { useSampleKeys } from './sample-keys';
 
@@ -20,6 +21,14 @@ const removed: RemoveResult = { kind: 'removed', revision: '10', deleted: 1 };
 let clusters = 0;
 const sampleKeys = () => useSampleKeys({ kind: 'local', cluster: `c${++clusters}` });
 const removedKeys = () => remove.mock.calls.map(([{ key }]) => toText(key));
+
+/** The module as a new page loads it, with the preferences that were set so far. */
+async function afterReload() {
+  vi.resetModules();
+  const { preferences } = await import('../../../settings/preferences');
+  for (const [name, value] of unsavedPreferences) preferences.set(name, value);
+  return import('./sample-keys');
+}
 
 beforeEach(() => {
   put.mockResolvedValue({ kind: 'saved', revision: '4', clusterId: 'ab' });
@@ -74,8 +83,7 @@ it('removes what was put before a failure, and after a failed removal what is le
 it('still offers to remove them after a reload', async () => {
   const connection = { kind: 'local', cluster: 'reloaded' } as const;
   await useSampleKeys(connection).put();
-  vi.resetModules();
-  await (await import('./sample-keys')).useSampleKeys(connection).remove();
+  await (await afterReload()).useSampleKeys(connection).remove();
   expect(removedKeys()).toEqual(['/sample/greeting', '/sample/settings/limits', '/sample/users/ada']);
 });
 
@@ -89,8 +97,7 @@ async function reloadedWhileSent() {
   await vi.waitFor(() => expect(put).toHaveBeenCalled());
   expect(useSampleKeys(connection).isCutShort.value).toBe(false);
   get.mockResolvedValue({ current, revision: '9' });
-  vi.resetModules();
-  return (await import('./sample-keys')).useSampleKeys(connection);
+  return (await afterReload()).useSampleKeys(connection);
 }
 
 it('says that a reload cut them short, and puts the rest', async () => {
@@ -109,11 +116,10 @@ it('removes the key that was being sent at a reload', async () => {
 });
 
 it('keeps one entry for a key that is put twice, and does not store its value', async () => {
-  sessionStorage.clear();
   const sample = sampleKeys();
   await sample.putKeyspaces();
   await sample.putKeyspaces();
-  expect(sessionStorage.getItem(sessionStorage.key(0) ?? '')?.length).toBeLessThan(100);
+  expect([...unsavedPreferences.values()].join().length).toBeLessThan(100);
   await sample.remove();
   expect(removedKeys()).toEqual(['k']);
 });

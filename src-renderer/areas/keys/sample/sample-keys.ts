@@ -7,6 +7,7 @@ import { nameOf } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
+import { preferences } from '../../../settings/preferences';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
@@ -33,7 +34,7 @@ type PutKey = v.InferOutput<typeof putKey>;
 const storedKeys = v.fallback(v.pipe(v.string(), v.parseJson(), v.array(putKey)), []);
 
 export interface SampleKeys {
-  /** Whether some that were put from this window, or may have been, have not been removed from it. */
+  /** Whether some that were put, or may have been, have not been removed. */
   readonly isThere: Readonly<Ref<boolean>>;
   /** Whether a reload or a failure kept some from being put. */
   readonly isCutShort: Readonly<Ref<boolean>>;
@@ -67,8 +68,8 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   const state =
     present.get(id) ??
     shallowReactive<Present>({
-      there: v.parse(storedKeys, sessionStorage.getItem(id)),
-      unanswered: sessionStorage.getItem(unansweredId),
+      there: v.parse(storedKeys, preferences.get(id)),
+      unanswered: preferences.get(unansweredId),
       busy: false,
     });
   present.set(id, state);
@@ -77,15 +78,14 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
 
   const revisionOf = (key: Uint8Array) => there.value.find(({ name }) => name === toText(key))?.revision;
   const without = (key: Uint8Array) => there.value.filter(({ name }) => name !== toText(key));
-  /** The list outlasts a reload. */
+  /** The list outlasts a restart. */
   function remember(now: readonly PutKey[]): void {
     there.value = now;
-    sessionStorage.setItem(id, JSON.stringify(now));
+    preferences.set(id, now.length > 0 ? JSON.stringify(now) : null);
   }
   function noteUnanswered(name: string | null): void {
     state.unanswered = name;
-    if (name === null) sessionStorage.removeItem(unansweredId);
-    else sessionStorage.setItem(unansweredId, name);
+    preferences.set(unansweredId, name);
   }
   /** A key without an answer counts as put when it has the sample's value. */
   async function settle(samples: readonly Sample[]): Promise<void> {

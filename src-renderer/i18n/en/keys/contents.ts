@@ -28,8 +28,8 @@ export default {
   },
   folderTools: 'Other tools for this folder',
   fields: {
-    label: 'JSON field',
-    placeholder: 'Column for a JSON field, such as .state',
+    label: 'JSON or YAML field',
+    placeholder: 'Column for a field, such as .state',
     hint: 'A path such as .host, .ports[0].name or .labels["app.example/tier"]',
     add: 'Add the column',
     remove: 'Remove the column {field}',

@@ -1,8 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Counted, KeyFolder } from '@shared/contract/keys';
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
-import { engine } from '../../../rpc/engine';
-import { readAgainAfterOutage } from '../../../members/outage';
+import { engine } from '../../rpc/engine';
+import { readAgainAfterOutage } from '../../members/outage';
 
 interface PrefixCount {
   readonly counted: ShallowRef<Counted | null>;
