@@ -9,6 +9,7 @@ import { ListViews, serveLive } from '../rpc/streams';
 import { EventView } from './log/event-view';
 import { eventOf } from './log/rows';
 import { createFile } from './readers/new-file';
+import { holdsSecrets } from './readers/secrets';
 import { summaries } from './readers/summary';
 import { SavedWatches } from './saved-watches';
 import { sessionSource } from './session-feed';
@@ -44,6 +45,9 @@ export function watchRouter(os: Implementer['watch'], watches: Watches) {
       await files.start({ ...file, ...wanted });
       return { path: file.path };
     }),
+    holdsSecrets: os.holdsSecrets.handler(({ input, signal }) =>
+      holdsSecrets(watches.get(input.watch).log, input.filter, signal),
+    ),
     stopFile: os.stopFile.handler(({ input }) => watches.get(input.watch).files.stop(input.purpose)),
     dismissFile: os.dismissFile.handler(({ input }) => watches.get(input.watch).files.dismiss(input.purpose)),
     alerts: os.alerts.handler(({ signal }) => serveLive(watches.alerts(), signal)),

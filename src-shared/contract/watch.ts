@@ -307,6 +307,8 @@ export const watch = {
   startFile: procedure
     .input(v.object({ ...ofWatch, purpose, filter: eventFilter, folder: v.string() }))
     .output(v.object({ path: v.string() })),
+  /** Whether the changes that a filter shows have secrets in their values. */
+  holdsSecrets: procedure.input(v.object({ ...ofWatch, filter: eventFilter })).output(v.boolean()),
   /** Returns when the file is closed. */
   stopFile: procedure.input(v.object({ ...ofWatch, purpose })).output(v.void()),
   /** Takes a closed file out of the watch's state. It stays on disk. */
