@@ -88,7 +88,7 @@ export async function openServices(
   const remotes = parts.add(
     new RemoteConnections({
       dataFolder,
-      secrets: host.secrets(),
+      secrets: host.secrets,
       intervalMs: refreshMs,
       etcdctl: (version) => installedEtcdctl(toolchain, version),
       log,

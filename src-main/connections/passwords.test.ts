@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { silentLog } from '../base/log';
 import { Passwords } from './passwords';
 
@@ -10,7 +10,7 @@ function slow(): { passwords: Passwords; unlock: () => void } {
     encrypt: (text: string) => Promise.resolve(text),
     decrypt: (sealed: string) => unlocked.then(() => sealed),
   };
-  return { passwords: new Passwords(Promise.resolve(secrets), silentLog), unlock };
+  return { passwords: new Passwords(() => Promise.resolve(secrets), silentLog), unlock };
 }
 
 it('a password that is set while the old one is decrypted stays', async () => {
@@ -29,4 +29,24 @@ it('a password that is forgotten while it is decrypted is not kept', async () =>
   unlock();
   await got;
   expect(passwords.has('c1', null)).toBe(false);
+});
+
+const store = { encrypt: () => Promise.resolve('sealed'), decrypt: () => Promise.resolve('plain') };
+
+it('the store is opened at its first use, and only once', async () => {
+  const open = vi.fn(() => Promise.resolve(store));
+  const passwords = new Passwords(open, silentLog);
+  expect(passwords.has('c1', 'sealed')).toBe(true);
+  await expect(passwords.get('c2', null, 'bob')).rejects.toMatchObject({ code: 'PASSWORD_MISSING' });
+  expect(open).not.toHaveBeenCalled();
+  expect(await passwords.get('c1', 'sealed', 'alice')).toBe('plain');
+  expect(await passwords.seal('c2', 'plain')).toBe('sealed');
+  expect(open).toHaveBeenCalledOnce();
+});
+
+it('a store that did not answer is asked again', async () => {
+  const open = vi.fn(() => Promise.resolve(store)).mockRejectedValueOnce(new Error('late'));
+  const passwords = new Passwords(open, silentLog);
+  expect([await passwords.seal('c1', 'plain'), passwords.kept.value]).toEqual([null, false]);
+  expect([await passwords.seal('c1', 'plain'), passwords.kept.value]).toEqual(['sealed', true]);
 });

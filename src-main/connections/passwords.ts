@@ -1,5 +1,5 @@
 import { errorText, Failure } from '../base/failure';
-import type { Secrets } from '../base/host/capabilities';
+import type { OpenSecrets, Secrets } from '../base/host/capabilities';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 
@@ -8,23 +8,21 @@ import type { Log } from '../base/log';
  * plain text.
  */
 export class Passwords {
-  readonly #secrets: Promise<Secrets | null>;
+  readonly #open: OpenSecrets | null;
+  #opening: Promise<Secrets | null> | undefined;
   readonly #log: Log;
   readonly #known = new Map<string, string>();
-  readonly #kept = new LiveValue(true);
+  readonly #kept: LiveValue<boolean>;
   /** Counts how often a password was set or forgotten. */
   #changes = 0;
 
-  constructor(secrets: Promise<Secrets | null>, log: Log) {
+  constructor(open: OpenSecrets | null, log: Log) {
+    this.#open = open;
     this.#log = log;
-    this.#secrets = secrets.catch((error: unknown) => {
-      log.warn('the store of secrets could not be reached', { reason: errorText(error) });
-      return null;
-    });
-    void this.#secrets.then((found) => (this.#kept.value = found !== null));
+    this.#kept = new LiveValue(open !== null);
   }
 
-  /** Whether passwords outlive the engine; assumed true until known. */
+  /** Whether passwords outlive the engine; a store is assumed to work until it is first used. */
   get kept(): Live<boolean> {
     return this.#kept;
   }
@@ -38,7 +36,7 @@ export class Passwords {
   /** The encrypted text of a password, which may be written to disk; null when nothing may. */
   async seal(id: string, password: string): Promise<string | null> {
     try {
-      const secrets = await this.#secrets;
+      const secrets = await this.#store();
       return secrets && (await secrets.encrypt(password));
     } catch (error) {
       this.#log.warn('a password could not be encrypted; it is kept in memory', {
@@ -59,7 +57,7 @@ export class Passwords {
     if (known !== undefined) return known;
     const before = this.#changes;
     try {
-      const secrets = await this.#secrets;
+      const secrets = sealed === null ? null : await this.#store();
       if (sealed !== null && secrets) {
         const password = await secrets.decrypt(sealed);
         // The store may be slow: a password that was set or forgotten meanwhile is newer.
@@ -75,5 +73,18 @@ export class Passwords {
   forget(id: string): void {
     this.#changes++;
     this.#known.delete(id);
+  }
+
+  /** Opens the store at its first use. A store that did not answer is asked again at the next use. */
+  async #store(): Promise<Secrets | null> {
+    try {
+      const secrets = (await (this.#opening ??= this.#open?.())) ?? null;
+      this.#kept.value = secrets !== null;
+      return secrets;
+    } catch (error) {
+      this.#opening = undefined;
+      this.#kept.value = false;
+      throw error;
+    }
   }
 }

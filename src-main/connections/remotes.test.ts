@@ -39,7 +39,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 function open(secrets: Secrets | null): RemoteConnections {
   return new RemoteConnections({
     dataFolder: folder,
-    secrets: Promise.resolve(secrets),
+    secrets: secrets && (() => Promise.resolve(secrets)),
     intervalMs: () => 1000,
     etcdctl: () => Promise.resolve(null),
     log: silentLog,

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { ConnectionDraft, ConnectionsState, KeptPem } from '@shared/contract/connections';
 import { Failure } from '../base/failure';
-import type { Secrets } from '../base/host/capabilities';
+import type { OpenSecrets } from '../base/host/capabilities';
 import { StoredFile } from '../base/files/stored-file';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
@@ -22,7 +22,7 @@ import { clusterVersion, type ConnectionShell, following, remoteShell } from './
 export interface RemoteConnectionsOptions {
   readonly dataFolder: string;
   /** null when the host has no store; passwords are then forgotten when the engine ends. */
-  readonly secrets: Promise<Secrets | null>;
+  readonly secrets: OpenSecrets | null;
   /** The interval between two questions to a member, in milliseconds. */
   readonly intervalMs: () => number;
   /** Finds the etcdctl for shells of a cluster with that version (null: unknown); null when none is installed. */

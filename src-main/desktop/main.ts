@@ -105,7 +105,7 @@ function capabilities() {
     pickFile,
     threads: join(__dirname, '..', 'preload'),
     terminal: true,
-    secrets: systemSecrets,
+    secrets: systemSecrets(),
   } as const;
 }
 

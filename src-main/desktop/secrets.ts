@@ -1,5 +1,5 @@
 import { safeStorage } from 'electron';
-import type { Secrets } from '../base/host/capabilities';
+import type { OpenSecrets, Secrets } from '../base/host/capabilities';
 
 /** The interface of Electron before 36, which blocks the main thread while it waits for the system's store. */
 interface WaitingStorage {
@@ -8,26 +8,35 @@ interface WaitingStorage {
   decryptString(sealed: Buffer): string;
 }
 
-/**
- * A store that does not answer within this time, for example because it waits for a password, counts as missing.
- * Milliseconds.
- */
-const ASK_MS = 3000;
+/** The system may first ask the user to unlock its store. Milliseconds. */
+const OPEN_LIMIT_MS = 30_000;
+
+/** On Linux, Chromium begins a ciphertext with this when it found no keyring and used its built-in, public key. */
+const PUBLIC_KEY_MARK = 'v10';
 
 /**
- * The system's own secret store: Keychain, Credential Manager, or the desktop's keyring. null when there is none,
- * or only one that does not protect secrets.
+ * The system's own secret store: Keychain, Credential Manager, or the desktop's keyring. null when the desktop is known to
+ * have none. Does not open it yet.
  */
-export async function systemSecrets(): Promise<Secrets | null> {
-  if (process.platform === 'linux' && safeStorage.getSelectedStorageBackend() === 'basic_text') return null;
-  if (!('encryptStringAsync' in safeStorage)) return waitingSecrets(safeStorage);
-  return (await isAvailable()) ? asyncSecrets : null;
+export function systemSecrets(platform = process.platform): OpenSecrets | null {
+  if (platform === 'linux' && safeStorage.getSelectedStorageBackend() === 'basic_text') return null;
+  return () => withinLimit(openStore(platform));
 }
 
-const asyncSecrets: Secrets = {
-  encrypt: async (text) => (await safeStorage.encryptStringAsync(text)).toString('base64'),
-  decrypt: async (sealed) => (await safeStorage.decryptStringAsync(Buffer.from(sealed, 'base64'))).result,
-};
+async function openStore(platform: NodeJS.Platform): Promise<Secrets | null> {
+  const secrets = 'encryptStringAsync' in safeStorage ? await asyncSecrets() : waitingSecrets(safeStorage);
+  if (secrets === null || platform !== 'linux') return secrets;
+  const sample = Buffer.from(await secrets.encrypt('sample'), 'base64');
+  return sample.toString('latin1').startsWith(PUBLIC_KEY_MARK) ? null : secrets;
+}
+
+async function asyncSecrets(): Promise<Secrets | null> {
+  if (!(await safeStorage.isAsyncEncryptionAvailable())) return null;
+  return {
+    encrypt: async (text) => (await safeStorage.encryptStringAsync(text)).toString('base64'),
+    decrypt: async (sealed) => (await safeStorage.decryptStringAsync(Buffer.from(sealed, 'base64'))).result,
+  };
+}
 
 function waitingSecrets(storage: WaitingStorage): Secrets | null {
   if (!storage.isEncryptionAvailable()) return null;
@@ -38,11 +47,10 @@ function waitingSecrets(storage: WaitingStorage): Secrets | null {
   };
 }
 
-async function isAvailable(): Promise<boolean> {
+function withinLimit<T>(opening: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<false>((resolve) => {
-    timer = setTimeout(() => resolve(false), ASK_MS);
+  const late = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error('the secret store did not answer')), OPEN_LIMIT_MS);
   });
-  const asked = safeStorage.isAsyncEncryptionAvailable().catch(() => false);
-  return Promise.race([asked, late]).finally(() => clearTimeout(timer));
+  return Promise.race([opening, late]).finally(() => clearTimeout(timer));
 }

@@ -12,6 +12,6 @@ export function headlessHost(folder: string, terminal: boolean): HostCapabilitie
     pickFile: null,
     threads,
     terminal,
-    secrets: () => Promise.resolve(null),
+    secrets: null,
   };
 }

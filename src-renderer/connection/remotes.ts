@@ -1,9 +1,11 @@
 import type { ConnectionDraft } from '@shared/contract/connections';
 import { defineStore } from 'pinia';
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
+import { t } from '../i18n/text';
 import { useLive } from '../rpc/live';
 import type { Outcome } from '../rpc/outcome';
 import { engine } from '../rpc/engine';
+import { showToast } from '../ui/overlays/toast';
 import { noteSaved } from './saved';
 
 /** The open dialog, and the connection it is about. */
@@ -21,6 +23,11 @@ export const useRemotes = defineStore('remotes', () => {
   const told = computed(() => feed.state.value !== null || feed.error.value !== null);
   const problem = computed(() => feed.state.value?.problem ?? null);
   const secretsKept = computed(() => feed.state.value?.secretsKept ?? true);
+  // The engine learns this only when it first needs the store, which is too late for the form's hint.
+  watch(feed.state, (now, before) => {
+    if (!before?.secretsKept || now?.secretsKept !== false) return;
+    showToast({ tone: 'warn', title: t('settings.noSecretStore'), text: t('settings.noSecretStoreText') });
+  });
 
   const asking = shallowRef<Question | null>(null);
 

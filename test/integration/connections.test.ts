@@ -44,7 +44,7 @@ function remotes(): RemoteConnections {
   return store.add(
     new RemoteConnections({
       dataFolder: folder,
-      secrets: Promise.resolve(null),
+      secrets: null,
       intervalMs: () => 250,
       etcdctl: () => Promise.resolve(null),
       log: silentLog,

@@ -156,7 +156,7 @@ it('a terminal whose endpoints lead to different clusters writes to none, also a
   const remotes = store.add(
     new RemoteConnections({
       dataFolder: home,
-      secrets: Promise.resolve(null),
+      secrets: null,
       intervalMs: () => 250,
       etcdctl: () => Promise.resolve({ path: join(some.folder, 'etcdctl'), version: '3.5.0' }),
       log: silentLog,

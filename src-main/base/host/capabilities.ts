@@ -7,6 +7,12 @@ export interface Secrets {
   decrypt(sealed: string): Promise<string>;
 }
 
+/**
+ * Opens the store, which may ask the user. Resolves to null when no store protects secrets from someone who can read the disk.
+ * Fails when the store does not answer.
+ */
+export type OpenSecrets = () => Promise<Secrets | null>;
+
 /** What the host can do for the engine. */
 export interface HostCapabilities {
   readonly kind: AppInfo['host'];
@@ -23,8 +29,8 @@ export interface HostCapabilities {
   readonly threads: string | null;
   /** Whether windows may have a terminal. */
   readonly terminal: boolean;
-  /** Finds the store; called once. null when no store protects secrets from someone who can read the disk. */
-  readonly secrets: () => Promise<Secrets | null>;
+  /** Null when the host has no secret store. */
+  readonly secrets: OpenSecrets | null;
 }
 
 /** What quitting would interrupt or lose. The desktop host asks the user first. */

@@ -31,4 +31,6 @@ export default {
     platform: 'System',
     licence: 'Licence',
   },
+  noSecretStore: 'The system’s secret store is not available',
+  noSecretStoreText: 'A password that you type is kept only until Quorate closes.',
 };

@@ -270,9 +270,8 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
     await enableAuth(cluster);
     const log = silentLog;
     const etcdctl = () => Promise.resolve(null);
-    const secrets = Promise.resolve(null);
     const remotes = store.add(
-      new RemoteConnections({ dataFolder: data, secrets, intervalMs: () => 1000, etcdctl, log }),
+      new RemoteConnections({ dataFolder: data, secrets: null, intervalMs: () => 1000, etcdctl, log }),
     );
     const workloadOf = async (user: string, password: string) => {
       const tls = {
