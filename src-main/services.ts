@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { EngineInfo } from './app/area';
 import type { HostCapabilities } from './base/host/capabilities';
 import type { DisposableStore } from './base/lifecycle';
@@ -61,15 +62,20 @@ export async function openServices(
   parts: DisposableStore,
 ): Promise<EngineServices> {
   const { dataFolder, settings, host, log } = options;
-  const etcdPath = new LiveValue(settings.state.value.etcdPath);
-  parts.add(settings.state.onChange(() => (etcdPath.value = settings.state.value.etcdPath)));
+  const etcdPaths = new LiveValue<readonly string[]>(settings.state.value.etcdPaths);
+  parts.add(
+    settings.state.onChange(() => {
+      const now = settings.state.value.etcdPaths;
+      if (!isDeepStrictEqual(now, etcdPaths.value)) etcdPaths.value = now;
+    }),
+  );
   const users = new LiveValue<ReadonlyMap<string, readonly string[]>>(new Map());
   const refreshMs = () => settings.state.value.refreshMs;
   const jobs = parts.add(new Jobs({ log, unfinished: new UnfinishedJobs(dataFolder, log) }));
   const toolchain = parts.add(
     await Toolchain.open({
       folder: join(dataFolder, 'etcd'),
-      etcdPath,
+      etcdPaths,
       path: options.path ?? process.env['PATH'] ?? '',
       users,
       jobs,

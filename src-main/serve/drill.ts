@@ -19,7 +19,7 @@ import { Drill } from '../drills/drill';
 import { builtIn, readDrillFile } from '../drills/library';
 import { readDrill } from '../drills/read-drill';
 import { type EngineServices, openServices } from '../services';
-import { chosenEtcd } from '../settings/chosen-etcd';
+import { chosenEtcds } from '../settings/chosen-etcd';
 import { SettingsStore } from '../settings/settings';
 import { homesIn } from '../toolchain/find';
 import { headlessHost } from './host';
@@ -112,9 +112,9 @@ async function temporaryServices(parts: DisposableStore, etcd = ''): Promise<Eng
   parts.defer(() => rm(dataFolder, { recursive: true, force: true }));
   // Drills that run at the same time must not all try the same ports first.
   process.env['QUORATE_FIRST_PORT'] ??= String(12_000 + (process.pid % 400) * 20);
-  const own = isPath(etcd) ? resolve(etcd) : await chosenEtcd(dataFolderPath());
+  const own = isPath(etcd) ? [resolve(etcd)] : await chosenEtcds(dataFolderPath());
   const settings = new SettingsStore(dataFolder, silentLog);
-  settings.update({ etcdPath: own });
+  settings.update({ etcdPaths: own });
   const path = [...(await homesIn(join(dataFolderPath(), 'etcd'))), process.env['PATH']].join(delimiter);
   return openServices(
     { dataFolder, settings, host: headlessHost(__dirname, false), log: silentLog, path },

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { dataFolderPath } from '../base/files/data-folder';
 import { runProgram } from '../base/programs/run';
-import { chosenEtcd } from '../settings/chosen-etcd';
+import { chosenEtcds } from '../settings/chosen-etcd';
 import { findEtcds } from '../toolchain/find';
 import { Prober } from '../toolchain/probe';
 import { targetOf } from '../toolchain/target';
@@ -14,7 +14,7 @@ async function find(): Promise<void> {
   const { env, platform, arch } = process;
   const data = dataFolderPath();
   const places = {
-    etcdPath: await chosenEtcd(data),
+    etcdPaths: await chosenEtcds(data),
     folder: join(data, 'etcd'),
     searchPath: env['PATH'] ?? '',
     suffix: platform === 'win32' ? '.exe' : '',

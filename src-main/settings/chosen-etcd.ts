@@ -1,19 +1,20 @@
 import { join } from 'node:path';
-import * as v from 'valibot';
 import { isOfAnotherUser, isUntrustedPath } from '../base/files/owner';
 import { readRegular } from '../base/files/regular-file';
+import { settingsFormat } from './settings';
 
 /**
- * The etcd in the settings of a data folder, for a program that runs without the app; null when there is none or another user
+ * The etcds in the settings of a data folder, for a program that runs without the app; none when another user
  * may have written them. Avoids `SettingsStore`, which would rename a damaged file before the window can report it. Never fails.
  */
-export async function chosenEtcd(dataFolder: string): Promise<string | null> {
+export async function chosenEtcds(dataFolder: string): Promise<string[]> {
   const file = join(dataFolder, 'settings.json');
   try {
     if ((await isUntrustedPath(file)) || (await isOfAnotherUser(dataFolder)) || (await isOfAnotherUser(file)))
-      return null;
-    return v.parse(v.object({ etcdPath: v.string() }), JSON.parse(await readRegular(file))).etcdPath;
+      return [];
+    const read = settingsFormat.parse(await readRegular(file));
+    return read.kind === 'read' ? (read.content.etcdPaths ?? []) : [];
   } catch {
-    return null;
+    return [];
   }
 }

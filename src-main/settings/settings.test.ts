@@ -77,7 +77,7 @@ it('settings that an older app wrote hold as they were, and are written with the
   const kept = {
     theme: 'dark',
     interfaceSize: 100,
-    etcdPath: '/opt/etcd',
+    etcdPaths: ['/opt/etcd'],
     refreshMs: 500,
     columns: {},
     tour: 'kill',
@@ -85,7 +85,7 @@ it('settings that an older app wrote hold as they were, and are written with the
   expect(store.state.value).toEqual({ ...kept, problem: null });
   store.update({ refreshMs: 2000 });
   const written = await readFile(join(folder, 'settings.json'), 'utf8');
-  expect(JSON.parse(written)).toEqual({ version: 1, ...kept, refreshMs: 2000 });
+  expect(JSON.parse(written)).toEqual({ version: 2, ...kept, refreshMs: 2000 });
   expect(new SettingsStore(folder, silentLog).state.value).toEqual({
     ...kept,
     refreshMs: 2000,
@@ -93,11 +93,27 @@ it('settings that an older app wrote hold as they were, and are written with the
   });
 });
 
+it('settings of format 1 without an own etcd open whole, and then keep several', async () => {
+  await writeFile(join(folder, 'settings.json'), await sample('settings-v1.json'));
+  const store = new SettingsStore(folder, silentLog);
+  expect(store.state.value).toEqual({
+    theme: 'light',
+    interfaceSize: 125,
+    etcdPaths: [],
+    refreshMs: 1000,
+    columns: { watch: { shown: {}, widths: { key: 200 }, sort: null } },
+    tour: 'done',
+    problem: null,
+  });
+  store.update({ etcdPaths: ['/a', '/b'] });
+  expect(new SettingsStore(folder, silentLog).state.value.etcdPaths).toEqual(['/a', '/b']);
+});
+
 it('settings of a newer app are said to be that and left alone: the defaults hold, and changes last until the end', async () => {
   const file = join(folder, 'settings.json');
   const bytes = await sample('settings-v99.json');
   await writeFile(file, bytes);
-  const problem = { code: 'FILE_NEWER', data: { path: file, version: 99, known: 1 } };
+  const problem = { code: 'FILE_NEWER', data: { path: file, version: 99, known: 2 } };
   const store = new SettingsStore(folder, silentLog);
   expect(store.state.value).toEqual({ ...defaultSettings, problem });
   expect(store.update({ theme: 'dark' })).toEqual({ ...defaultSettings, theme: 'dark' });

@@ -11,7 +11,7 @@ import type { Log } from '../base/log';
 export const defaultSettings: Settings = {
   theme: 'system',
   interfaceSize: 100,
-  etcdPath: null,
+  etcdPaths: [],
   refreshMs: 1000,
   columns: {},
   tour: 'kill',
@@ -20,8 +20,13 @@ export const defaultSettings: Settings = {
 /** The settings on disk. Settings that a later version adds are missing there and get their default. */
 const stored = v.partial(settingsValues);
 
+/** Format 1 had one path for the user's own etcd. Its other fields are those of format 2. */
+const storedV1 = v.looseObject({ etcdPath: v.nullish(v.string()) });
+
 /** `settings.json`. To change it, see `FileFormat`. The first apps wrote no version. */
-const settingsFormat = FileFormat.first(stored);
+export const settingsFormat = FileFormat.first(storedV1).next(stored, ({ etcdPath, ...others }) =>
+  v.parse(stored, { ...others, etcdPaths: etcdPath ? [etcdPath] : [] }),
+);
 
 /** Some of the settings; undefined ones stay unchanged. */
 export type SettingsChange = v.InferOutput<typeof stored>;
@@ -71,7 +76,7 @@ function changed(settings: Settings, change: SettingsChange): Settings {
   return {
     theme: change.theme ?? settings.theme,
     interfaceSize: change.interfaceSize ?? settings.interfaceSize,
-    etcdPath: change.etcdPath === undefined ? settings.etcdPath : change.etcdPath,
+    etcdPaths: change.etcdPaths ?? settings.etcdPaths,
     refreshMs: change.refreshMs ?? settings.refreshMs,
     columns: { ...settings.columns, ...change.columns },
     tour: change.tour ?? settings.tour,

@@ -25,7 +25,7 @@ async function plant(): Promise<void> {
 async function programsRun(): Promise<number> {
   const run = vi.fn(() => Promise.resolve('etcd Version: 3.6.99\n'));
   const prober = new Prober({ run, environment: {}, target: null, signal: new AbortController().signal });
-  await findEtcds({ etcdPath: null, folder: join(root, 'data', 'etcd'), searchPath: '', suffix: '' }, prober);
+  await findEtcds({ etcdPaths: [], folder: join(root, 'data', 'etcd'), searchPath: '', suffix: '' }, prober);
   return run.mock.calls.length;
 }
 

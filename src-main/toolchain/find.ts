@@ -11,8 +11,8 @@ import { compareVersions, readVersion } from './version';
 
 /** The places to search, in this order. */
 export interface SearchPaths {
-  /** A folder or a file named by the user; null for none. */
-  readonly etcdPath: string | null;
+  /** Folders or files named by the user. */
+  readonly etcdPaths: readonly string[];
   /** The app's own folder: `<folder>/<version>/etcd`. */
   readonly folder: string;
   /** PATH. */
@@ -38,7 +38,7 @@ interface Candidate {
 /** Searches every place and checks each binary. Lists each binary once, at the first place that has it. */
 export async function findEtcds(places: SearchPaths, prober: Prober): Promise<FoundEtcd[]> {
   const candidates = [
-    ...(await namedByUser(places)),
+    ...(await Promise.all(places.etcdPaths.map((typed) => namedByUser(typed, places)))),
     ...(await inAppFolder(places)),
     ...(await onSearchPath(places)),
   ];
@@ -88,15 +88,14 @@ async function look(candidate: Candidate, places: SearchPaths, prober: Prober): 
 }
 
 /** The user's path is listed even when nothing is there, to show its problem. */
-async function namedByUser({ etcdPath: typed, suffix }: SearchPaths): Promise<Candidate[]> {
-  if (typed === null || typed === '') return [];
+async function namedByUser(typed: string, { suffix }: SearchPaths): Promise<Candidate> {
   const etcdPath = withHome(typed);
   const isFolder = (await stat(etcdPath).catch(() => null))?.isDirectory() ?? false;
   const inFolder = [join(etcdPath, `etcd${suffix}`), join(etcdPath, 'bin', `etcd${suffix}`)];
   const files = isFolder ? inFolder : [etcdPath];
-  for (const file of files) if (await isFile(file)) return [await candidate(file, 'settings', null)];
+  for (const file of files) if (await isFile(file)) return candidate(file, 'settings', null);
   const [first = etcdPath] = files;
-  return [{ path: first, source: 'settings', home: null, folders: [] }];
+  return { path: first, source: 'settings', home: null, folders: [] };
 }
 
 async function inAppFolder({ folder, suffix }: SearchPaths): Promise<Candidate[]> {

@@ -2,6 +2,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { BinaryReason } from '@shared/contract/base/reasons';
 import type { Stats } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { errorText, Failure } from '../base/failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
 import { isUntrustedPath } from '../base/files/owner';
@@ -32,6 +33,9 @@ export interface ProberOptions {
 /** `etcd --version` takes 20-50 ms; a binary on a network drive may have to be read first and takes far longer. */
 const TIMEOUT_MS = 5000;
 
+/** The programs that come with etcd. They answer `--version` with their help. */
+const TOOL = /^etcd(ctl|utl)/;
+
 /**
  * Finds out which etcd a file is, from its header and then by running it with `--version`. A usable file is not
  * run again until its size or time changes.
@@ -60,6 +64,8 @@ export class Prober {
     if (await isUntrustedPath(path)) throw unusable(path, { kind: 'planted' });
     const known = this.#known.get(path);
     if (known?.stamp === stamp) return known.version;
+    const [tool] = TOOL.exec(basename(path)) ?? [];
+    if (tool) throw unusable(path, { kind: 'tool', name: tool });
     await this.#checkHeader(path);
     const version = await this.#run(path);
     this.#known.set(path, { stamp, version });

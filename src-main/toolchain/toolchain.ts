@@ -34,8 +34,8 @@ import { supportedVersion } from './version';
 export interface ToolchainOptions {
   /** The app's own folder for etcds, `<data>/etcd`; created when needed. */
   readonly folder: string;
-  /** The user's own etcd from the settings: a folder or a file; null for none. */
-  readonly etcdPath: Live<string | null>;
+  /** The user's own etcds from the settings: folders or files. */
+  readonly etcdPaths: Live<readonly string[]>;
   /** PATH. */
   readonly path: string;
   /** Names of the clusters that use a binary, by its path. */
@@ -109,7 +109,7 @@ export class Toolchain implements Disposable {
     this.#prober = new Prober({ run, environment, target: this.#target, signal: closing.signal });
     this.#state = new LiveValue(this.#snapshot());
     this.#store.add(options.users.onChange(() => this.#publish()));
-    this.#store.add(options.etcdPath.onChange(() => void this.rescan()));
+    this.#store.add(options.etcdPaths.onChange(() => void this.rescan()));
     this.#scan = this.#prepare().then(() => this.#look());
   }
 
@@ -293,9 +293,9 @@ export class Toolchain implements Disposable {
   }
 
   #places(): SearchPaths {
-    const { etcdPath, folder, path, platform = process.platform } = this.#options;
+    const { etcdPaths, folder, path, platform = process.platform } = this.#options;
     const suffix = platform === 'win32' ? '.exe' : '';
-    return { etcdPath: etcdPath.value, folder, searchPath: path, suffix };
+    return { etcdPaths: etcdPaths.value, folder, searchPath: path, suffix };
   }
 
   #snapshot(): ToolchainState {

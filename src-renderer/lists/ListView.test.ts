@@ -17,7 +17,7 @@ const settings = fakeLive(fakeEngine.settings.watch);
 const defaults: Settings = {
   theme: 'system',
   interfaceSize: 100,
-  etcdPath: null,
+  etcdPaths: [],
   refreshMs: 1000,
   columns: {},
   tour: 'done',

@@ -25,8 +25,8 @@ export const settingsValues = v.object({
   theme: v.picklist(['system', 'light', 'dark']),
   /** The zoom of the whole window, in percent. */
   interfaceSize: v.picklist(INTERFACE_SIZES),
-  /** Folder or file of the user's own etcd; null to search for one. */
-  etcdPath: v.nullable(v.string()),
+  /** Folders or files of the user's own etcds, the preferred one first. */
+  etcdPaths: v.array(v.string()),
   /** How often to ask for the members' status, in milliseconds. */
   refreshMs: v.pipe(v.number(), v.integer(), v.minValue(250), v.maxValue(60_000)),
   /** The columns of each list that the user changed, by its name. */

@@ -36,7 +36,7 @@ async function find(name: string) {
   const run = vi.fn(() => Promise.resolve('etcd Version: 3.6.99\n'));
   const prober = new Prober({ run, environment: {}, target: null, signal: new AbortController().signal });
   const [found] = await findEtcds(
-    { etcdPath: at(name), folder: at('none'), searchPath: '', suffix: '' },
+    { etcdPaths: [at(name)], folder: at('none'), searchPath: '', suffix: '' },
     prober,
   );
   return { ...found, runs: run.mock.calls.length };

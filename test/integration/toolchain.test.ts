@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { BinaryReason } from '@shared/contract/base/reasons';
@@ -25,18 +25,20 @@ describe('looking for etcd', () => {
     const old = await machine.fakeEtcd('etcd/3.5.9/etcd', '3.5.9');
     const recent = await machine.fakeEtcd('etcd/3.5.30/etcd', '3.5.30');
     await machine.fakeEtcd('etcd/notes/etcd', '3.7.0');
-    machine.etcdPath.value = join(machine.home, 'mine');
+    const second = await machine.fakeEtcd('build/etcd', '3.6.1');
+    machine.etcdPaths.value = [join(machine.home, 'mine'), second];
     const toolchain = await machine.open({
       path: ['', 'relative', join(machine.home, 'none'), machine.etcd.folder].join(delimiter),
     });
     const { installs, preferred } = toolchain.state.value;
     expect(installs.map(({ path, version, source }) => [path, version, source])).toEqual([
       [named, '3.5.1', 'settings'],
+      [second, '3.6.1', 'settings'],
       [recent, '3.5.30', 'app'],
       [old, '3.5.9', 'app'],
       [machine.etcd.path, machine.etcd.version, 'path'],
     ]);
-    expect(installs.map(({ problem }) => problem)).toEqual([null, null, null, null]);
+    expect(installs.map(({ problem }) => problem)).toEqual([null, null, null, null, null]);
     expect(preferred).toBe(named);
   });
 
@@ -44,7 +46,7 @@ describe('looking for etcd', () => {
     const named = await machine.fakeEtcd('mine/etcd', '3.5.1');
     for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, machine.home);
     onTestFinished(() => void vi.unstubAllEnvs());
-    machine.etcdPath.value = '~/mine';
+    machine.etcdPaths.value = ['~/mine'];
     expect((await machine.open({ path: '' })).state.value.preferred).toBe(named);
   });
 
@@ -74,7 +76,7 @@ describe('looking for etcd', () => {
 
   it('takes etcdctl from PATH when there is none beside, and says so when there is none at all', async () => {
     const alone = await machine.fakeEtcd('alone/etcd', '3.5.3');
-    machine.etcdPath.value = alone;
+    machine.etcdPaths.value = [alone];
     const without = await machine.open();
     expect(without.state.value.installs).toMatchObject([{ etcdctl: null, etcdutl: null }]);
     const toolchain = await machine.open({ path: machine.etcd.folder });
@@ -85,6 +87,11 @@ describe('looking for etcd', () => {
     ['is not there', () => join(machine.home, 'gone'), (path) => unusable(path, { kind: 'missing' })],
     ['is relative', () => 'bin/etcd', (path) => unusable(path, { kind: 'relative-path' })],
     ['is something else', () => process.execPath, (path) => unusable(path, { kind: 'no-version' })],
+    [
+      'is etcdctl',
+      () => realpath(join(machine.etcd.folder, 'etcdctl')),
+      (path) => unusable(path, { kind: 'tool', name: 'etcdctl' }),
+    ],
     [
       'is a text',
       async () => {
@@ -107,7 +114,7 @@ describe('looking for etcd', () => {
     'passes over a path in the settings that %s, and lists it with its problem',
     async (_how, make, problem) => {
       const path = await make();
-      machine.etcdPath.value = path;
+      machine.etcdPaths.value = [path];
       const toolchain = await machine.open({ path: machine.etcd.folder });
       const real = machine.etcd.path;
       expect(toolchain.state.value.installs.map((install) => [install.source, install.problem])).toEqual([
@@ -151,7 +158,7 @@ describe('looking for etcd', () => {
   it('looks again when the settings change, and does not run again what has not changed', async () => {
     const toolchain = await machine.open({ path: machine.etcd.folder });
     const other = await machine.fakeEtcd('other/etcd', '3.5.4');
-    machine.etcdPath.value = other;
+    machine.etcdPaths.value = [other];
     await until('it is preferred', () => toolchain.state.value.preferred === other);
     await toolchain.rescan();
     expect(machine.ran.sort()).toEqual([other, machine.etcd.path].sort());
@@ -234,7 +241,7 @@ describe('removing a version', () => {
 
   it('is refused outside the own folder, and allowed inside even when the settings name it', async () => {
     const path = await machine.fakeEtcd('etcd/3.5.2/etcd', '3.5.2');
-    machine.etcdPath.value = path;
+    machine.etcdPaths.value = [path];
     const toolchain = await machine.open({ path: machine.etcd.folder });
     const other = machine.etcd.path;
     await expect(toolchain.remove(other)).rejects.toMatchObject({ code: 'NOT_PERMITTED' });

@@ -22,7 +22,7 @@ export class Machine {
   /** Every binary that was run. */
   readonly ran: string[] = [];
   readonly jobs = new Jobs({ log: silentLog });
-  readonly etcdPath = new LiveValue<string | null>(null);
+  readonly etcdPaths = new LiveValue<readonly string[]>([]);
   readonly users = new LiveValue<ReadonlyMap<string, readonly string[]>>(new Map());
 
   static async create(): Promise<Machine> {
@@ -54,7 +54,7 @@ export class Machine {
     };
     const toolchain = await Toolchain.open({
       folder: this.folder,
-      etcdPath: this.etcdPath,
+      etcdPaths: this.etcdPaths,
       path: '',
       users: this.users,
       jobs: this.jobs,

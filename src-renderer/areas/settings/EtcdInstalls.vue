@@ -147,7 +147,8 @@ async function remove(): Promise<void> {
         </ListView>
       </div>
       <template v-for="install in toolchain.installs" :key="install.path">
-        <p v-if="install.problem" class="text-sm break-words text-danger">
+        <!-- The user's own have theirs below their paths. -->
+        <p v-if="install.problem && install.source !== 'settings'" class="text-sm break-words text-danger">
           {{ installProblem(install) }}
         </p>
       </template>

@@ -13,22 +13,18 @@ fakeLive(fakeEngine.jobs.watch);
 const settings = fakeLive(fakeEngine.settings.watch);
 const toolchain = fakeLive(fakeEngine.toolchain.watch);
 
-it('says what is wrong with the etcd at the path, and what to do', async () => {
-  const path = '/opt/etcd';
-  const problem: FailureValue = { code: 'ETCD_UNUSABLE', data: { path, reason: { kind: 'no-program' } } };
-  const programs = { version: null, etcdctl: null, etcdutl: null };
-  const install: EtcdInstall = { path, source: 'settings', ...programs, clusters: [], problem };
+async function shown(etcdPaths: string[], installs: EtcdInstall[] = []) {
   settings.state.value = {
     theme: 'system',
     interfaceSize: 100,
-    etcdPath: path,
+    etcdPaths,
     refreshMs: 1000,
     columns: {},
     tour: 'done',
     problem: null,
   };
   toolchain.state.value = {
-    installs: [install],
+    installs,
     preferred: null,
     job: null,
     offered: '3.6.14',
@@ -38,7 +34,24 @@ it('says what is wrong with the etcd at the path, and what to do', async () => {
   };
   const wrapper = mount(EtcdPath, { global: { plugins: [createPinia()] } });
   await flushPromises();
+  return wrapper;
+}
+
+it('a path is added in front of the others, and removed by itself', async () => {
+  const update = fakeEngine.settings.update.mockReturnValue(new Promise(() => undefined));
+  const wrapper = await shown(['/a', '/b']);
+  await wrapper.get('input').setValue(' /c ');
+  await wrapper.get('form').trigger('submit');
+  await wrapper.get('[aria-label="Remove /a from the list"]').trigger('click');
+  expect(update.mock.calls).toEqual([[{ etcdPaths: ['/c', '/a', '/b'] }], [{ etcdPaths: ['/b'] }]]);
+});
+
+it('says what is wrong with the etcd at a path, and what to do', async () => {
+  const path = '/opt/etcdctl';
+  const problem: FailureValue = { code: 'ETCD_UNUSABLE', data: { path, reason: { kind: 'tool', name: 'etcdctl' } } };
+  const programs = { version: null, etcdctl: null, etcdutl: null };
+  const wrapper = await shown([path], [{ path, source: 'settings', ...programs, clusters: [], problem }]);
   const error = wrapper.get('[role="alert"]').text();
-  expect(error).toContain('The etcd at /opt/etcd cannot be used: it is not a program.');
+  expect(error).toContain('The etcd at /opt/etcdctl cannot be used: it is the command-line tool etcdctl, not the server.');
   expect(error).toContain('Check the file, or choose another etcd');
 });

@@ -15,7 +15,7 @@ import { useSettings } from '../../settings/settings';
 const settings = useSettings();
 /** A refused path is reported at its field. */
 const refused = computed(() =>
-  settings.refused && !('etcdPath' in settings.refused.change) ? settings.refused.error : null,
+  settings.refused && !('etcdPaths' in settings.refused.change) ? settings.refused.error : null,
 );
 /** Why these are not the settings that were saved, and what follows; null when they are. */
 const unread = computed(() => {

@@ -36,6 +36,7 @@ export default {
     planted: 'another user has put it, or a folder above it, into a shared folder such as /tmp',
     'no-program': 'it is not a program',
     'no-restore': 'it has no command “snapshot restore”, so it probably belongs to another version',
+    tool: 'it is the command-line tool {name}, not the server. The server is the file named etcd, usually in the same folder',
     'no-version': 'it does not print a version of etcd',
     cancelled: 'it was cancelled',
     'not-within': 'it did not answer within {seconds} s',

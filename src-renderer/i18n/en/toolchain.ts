@@ -41,10 +41,11 @@ export default {
   },
   path: {
     label: 'Your own etcd',
-    hint: 'A folder that contains etcd, or the file itself. It takes precedence over all others.',
+    hint: 'A folder that contains etcd, or the file itself. You can add several. New clusters use the one added last.',
     placeholder: '/path/to/etcd',
-    save: 'Use',
-    clear: 'Clear',
+    add: 'Add',
+    list: 'Added paths',
+    remove: 'Remove {path} from the list',
   },
   again: 'Retry',
   lacking: {

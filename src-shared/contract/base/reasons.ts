@@ -62,6 +62,8 @@ export const binaryReason = v.variant('kind', [
   v.object({ kind: v.literal('no-file') }),
   v.object({ kind: v.literal('planted') }),
   v.object({ kind: v.literal('no-program') }),
+  /** It is etcdctl or etcdutl, where the server is needed. */
+  v.object({ kind: v.literal('tool'), name: v.string() }),
   /** It prints no version of etcd. */
   v.object({ kind: v.literal('no-version') }),
   /** It is a tool of etcd, but cannot restore snapshots. */

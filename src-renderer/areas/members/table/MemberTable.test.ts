@@ -48,7 +48,7 @@ describe('the member table', () => {
     const members = { shown: { downgradeTarget: true, errors: false }, widths: {}, sort: null };
     settings.state.value = {
       theme: 'system',
-      etcdPath: null,
+      etcdPaths: [],
       interfaceSize: 100,
       refreshMs: 1000,
       problem: null,
