@@ -48,10 +48,15 @@ it('a path is added in front of the others, and removed by itself', async () => 
 
 it('says what is wrong with the etcd at a path, and what to do', async () => {
   const path = '/opt/etcdctl';
-  const problem: FailureValue = { code: 'ETCD_UNUSABLE', data: { path, reason: { kind: 'tool', name: 'etcdctl' } } };
+  const problem: FailureValue = {
+    code: 'ETCD_UNUSABLE',
+    data: { path, reason: { kind: 'tool', name: 'etcdctl' } },
+  };
   const programs = { version: null, etcdctl: null, etcdutl: null };
   const wrapper = await shown([path], [{ path, source: 'settings', ...programs, clusters: [], problem }]);
   const error = wrapper.get('[role="alert"]').text();
-  expect(error).toContain('The etcd at /opt/etcdctl cannot be used: it is the command-line tool etcdctl, not the server.');
+  expect(error).toContain(
+    'The etcd at /opt/etcdctl cannot be used: it is the command-line tool etcdctl, not the server.',
+  );
   expect(error).toContain('Check the file, or choose another etcd');
 });

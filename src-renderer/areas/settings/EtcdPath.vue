@@ -31,7 +31,9 @@ const refusal = computed(() => {
   return refused && 'etcdPaths' in refused.change ? failureSentence(refused.error) : null;
 });
 const problems = computed(() =>
-  toolchain.installs.filter(({ source }) => source === 'settings').flatMap((each) => installProblem(each) ?? []),
+  toolchain.installs
+    .filter(({ source }) => source === 'settings')
+    .flatMap((each) => installProblem(each) ?? []),
 );
 </script>
 
