@@ -38,6 +38,8 @@ async function bundled() {
     configFile: false,
     logLevel: 'error',
     resolve: { alias: { '@shared': join(root, 'src-shared') } },
+    // Node cannot load its ES modules, whose imports have no file extensions.
+    ssr: { noExternal: ['jsonc-parser'] },
     build: {
       ssr: join(root, 'test', 'bench', 'run.ts'),
       outDir,

@@ -5,6 +5,7 @@ import type { EtcdClient } from '../etcd/client/client';
 import type { ExpectedCluster } from '../etcd/expected-cluster';
 import { range } from '../etcd/calls/kv';
 import { grantLease, keepAliveOnce, type LeaseLife, leaseTimeToLive, revokeLease } from '../etcd/calls/lease';
+import { pageLimiter } from '../etcd/calls/page-limit';
 import { keysFor } from '../etcd/calls/value-pages';
 import { type LeaseListing, leaseLister } from './listing';
 
@@ -84,7 +85,9 @@ async function leasesOfKeys(
   if (count > SEARCHED_KEYS) throw new Failure('LEASE_SEARCH_TOO_WIDE', { count, limit: SEARCHED_KEYS });
   const asked = { ...all, keysOnly, revision: counted.header?.revision ?? 0n };
   const leases = new Set<bigint>();
-  for (let read = 0, brought = 0, key = prefix, limit = keysOnly ? PAGE : 1; read < count;) {
+  const affordable = pageLimiter(client, keysOnly, signal);
+  let limit = await affordable(keysOnly ? Math.min(PAGE, count) : 1, [], count);
+  for (let read = 0, brought = 0, key = prefix; read < count;) {
     if (brought > SEARCHED_BYTES) throw new Failure('LEASE_SEARCH_TOO_WIDE', { count, limit: read });
     const { kvs } = await range(client, { ...asked, key, limit: BigInt(limit) }, { signal });
     for (const { lease } of kvs) if (lease !== 0n) leases.add(lease);
@@ -93,6 +96,7 @@ async function leasesOfKeys(
     key = Buffer.concat([kvs.at(-1)?.key ?? key, Uint8Array.of(0)]);
     if (kvs.length === 0) break;
     limit = Math.min(keysFor(PAGE_BYTES, limit, { keys: kvs.length, bytes }), PAGE);
+    if (read < count) limit = await affordable(limit, kvs, count);
   }
   return keysOnly && count > 0 && leases.size === 0 ? leasesOfKeys(client, prefix, signal, false) : leases;
 }

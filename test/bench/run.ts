@@ -11,6 +11,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   list: async () => (await import('./scale/list')).list(),
   memory: async () => (await import('./scale/memory')).memory(),
   scroll: async () => (await import('./scale/scroll')).scroll(),
+  strain: async () => (await import('./scale/strain')).strain(),
   table: async () => (await import('./scale/table')).table(),
   search: async () => (await import('./scale/search')).search(),
   timeline: async () => (await import('./timeline')).timeline(),
@@ -18,6 +19,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   'watch.local': async () => (await import('./watch/local')).watchLocal(),
   'watch.remote': async () => (await import('./watch/remote')).watchRemote(),
   'watch.revision': async () => (await import('./watch/revision')).watchRevision(),
+  'watch.many': async () => (await import('./watch/many')).watchMany(),
   soak: async () => (await import('./watch/soak')).soak(),
 };
 
@@ -29,13 +31,14 @@ const SERVED_ONLY: ReadonlySet<string> = new Set([
   'leases',
   'watch.local',
   'watch.remote',
+  'watch.many',
   'soak',
 ]);
 
 /** Runs the named benches, or all when none is named, one after the other; `watch` names all of its parts. Returns the exit code. */
 async function run(asked: readonly string[]): Promise<number> {
   const names = asked.flatMap((name) =>
-    name === 'watch' ? ['watch.local', 'watch.remote', 'watch.revision'] : [name],
+    name === 'watch' ? ['watch.local', 'watch.remote', 'watch.revision', 'watch.many'] : [name],
   );
   const unknown = names.filter((name) => !(name in benches));
   if (unknown.length > 0) {

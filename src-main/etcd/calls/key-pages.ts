@@ -7,6 +7,7 @@ import { MalformedMessage } from '../fields';
 import { endOf, nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
 import { PageEnds } from './page-ends';
+import { databaseBytes, maxNames } from './page-limit';
 import { rangeStream } from './range-stream';
 import { isOverLimit } from './value-pages';
 
@@ -58,6 +59,7 @@ export async function* keyPages(
   pageKeys = PAGE,
 ): AsyncGenerator<KeyPage, void, void> {
   const rest: Rest = { ...range, revision: revision ?? 0n, count: Infinity };
+  const size = databaseBytes(client, signal);
   // A stream tells its revision only at its end, which is too late when it breaks.
   rest.revision ||= (
     await onePage(client, { ...rest, rangeEnd: new Uint8Array() }, FIRST_PAGE, signal)
@@ -66,13 +68,16 @@ export async function* keyPages(
   for await (const { page, count } of streamed(client, { ...rest }, signal)) yield take(page, count);
   // A range of one key has no rest.
   if (rest.key !== range.key && !endsBefore(rest.key, range)) return;
+  const bytes = await size;
   let max = pageKeys;
-  const first = await onePage(client, rest, FIRST_PAGE, signal).catch((error: unknown) => {
-    if (!isTooLarge(error)) throw error;
+  const firstLimit = Math.min(FIRST_PAGE, maxNames({ bytes, keys: 0 }));
+  const first = await onePage(client, rest, firstLimit, signal).catch((error: unknown) => {
+    if (isSmallestPage(firstLimit) || !isTooLarge(error)) throw error;
     max = Math.min(max, MIN_PAGE);
     return onePage(client, rest, max, signal);
   });
   rest.count = first.page.count;
+  max = Math.min(max, maxNames({ bytes, keys: rest.count }));
   yield take(first.page, rest.count);
   for await (const page of paged(client, rest, { first, max }, signal)) yield take(page, rest.count);
 }

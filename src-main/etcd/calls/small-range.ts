@@ -5,6 +5,7 @@ import type { EtcdClient } from '../client/client';
 import { nextKey } from '../ranges';
 import { isTooLarge } from './key-pages';
 import { range } from './kv';
+import { pageLimiter } from './page-limit';
 import { isOverLimit, keysFor } from './value-pages';
 
 export type SmallRange = KeyRange & { readonly revision?: bigint; readonly keysOnly?: boolean };
@@ -31,6 +32,7 @@ export async function readSmallRange(
   options?: CallOptions,
 ) {
   const all: KeyValue[] = [];
+  const affordable = pageLimiter(client, of.keysOnly ?? false, options?.signal);
   let { key, revision = 0n } = of;
   for (let bytes = 0, limit = bounds.pages.first; ;) {
     const request = { ...of, key, revision, limit: BigInt(limit) };
@@ -54,5 +56,6 @@ export async function readSmallRange(
     if (!more || !last) return { kvs: all, bytes, revision, header };
     key = nextKey(last.key);
     limit = Math.min(keysFor(bounds.bytes - bytes, limit, { keys: all.length, bytes }), bounds.pages.max);
+    limit = await affordable(limit, kvs, all.length - kvs.length + Number(count));
   }
 }

@@ -2,6 +2,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import { Failure, isFailure } from '../../base/failure';
 import { isTooLarge } from '../../etcd/calls/key-pages';
 import { range } from '../../etcd/calls/kv';
+import { pageLimiter, SAFE_KEYS } from '../../etcd/calls/page-limit';
 import { isOverLimit, keysFor, roomAfter } from '../../etcd/calls/value-pages';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { EtcdClient } from '../../etcd/client/client';
@@ -33,7 +34,7 @@ export interface ScanOptions {
 }
 
 /** How many keys a page asks for, and how many bytes they should take. */
-const FIRST_SIZE = { limit: 16, room: 256 * 1024 };
+const FIRST_SIZE = { limit: SAFE_KEYS, room: 256 * 1024 };
 /** A page of several keys is refused when it is this many times larger than planned. */
 const MAX_OVER = 4;
 const MAX_KEYS = 1000;
@@ -52,6 +53,7 @@ export async function* scan(
   { signal, index, count, revision = 0n, keysOnly = false }: ScanOptions,
 ): AsyncGenerator<ScanPage, void, void> {
   let { limit, room } = FIRST_SIZE;
+  const affordable = pageLimiter(client, keysOnly, signal);
   let expected: ExpectedCluster | undefined;
   let [read, known] = [0, index?.size ?? 0];
   for (const whole of ranges) {
@@ -84,6 +86,8 @@ export async function* scan(
       key = page.more && last ? nextKey(last.key) : stop;
       if (last) ({ limit, room } = sizeAfter(page.kvs, limit, performance.now() - askedAt));
       yield { revision, kvs: page.kvs };
+      if (last && (key || whole !== ranges.at(-1)))
+        limit = await affordable(limit, page.kvs, Math.max(known, count ?? 0));
     }
   }
 }
