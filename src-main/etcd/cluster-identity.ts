@@ -5,6 +5,7 @@ import { type Live, LiveValue } from '../base/live';
 import type { ResponseHeader } from './gen/header_pb';
 import type { StatusResponse } from './gen/maintenance_pb';
 import { hexId } from './ids';
+import { Twins } from './twins';
 
 /** The endpoints that lead to one cluster, when a connection's endpoints lead to several. */
 export interface ClusterGroup {
@@ -63,6 +64,7 @@ export class ClusterIdentity {
   /** The two cluster IDs of each mixed endpoint. */
   readonly #mixed = new Map<string, readonly bigint[]>();
   readonly #doubts = new Listeners();
+  readonly #twins = new Twins();
 
   /** `nextOrder` numbers calls and answers in the order in which they happen. */
   constructor(nextOrder: () => number) {
@@ -78,6 +80,17 @@ export class ClusterIdentity {
   get hasTwins(): boolean {
     const ids = [...this.#statuses.values()].map(({ clusterId, memberId }) => `${clusterId} ${memberId}`);
     return new Set(ids).size < ids.length;
+  }
+
+  /**
+   * Whether an endpoint must not be used: another one reported the same member ID before it, and they are not known to be one
+   * member. A gRPC proxy can answer without an ID.
+   */
+  isSpare(endpoint: string): boolean {
+    const seen = this.#statuses.get(endpoint);
+    if (!seen || seen.memberId === 0n) return false;
+    const [first = endpoint] = [...this.#statuses].find(([, other]) => isSameMember(other, seen)) ?? [];
+    return first !== endpoint && !this.#twins.areOne(first, endpoint);
   }
 
   /** Whether a single endpoint leads to several clusters. */
@@ -106,6 +119,7 @@ export class ClusterIdentity {
     this.#statuses = new Map([...this.#statuses].filter(([endpoint]) => endpoints.includes(endpoint)));
     this.#apart = this.#apart.filter((pair) => pair.every((endpoint) => endpoints.includes(endpoint)));
     this.#steps.clear();
+    if (this.#statuses.size < 2) this.#twins.clear();
     for (const known of [this.#sides, this.#interrupted, this.#jumpedAt, this.#mixed])
       for (const endpoint of known.keys()) if (!endpoints.includes(endpoint)) known.delete(endpoint);
     this.#judge();
@@ -186,7 +200,10 @@ export class ClusterIdentity {
     const pair = `${other} ${endpoint}`;
     const last = this.#steps.get(pair);
     if (last?.order === before.order) return;
-    const count = stepsBack(before, seen) ? (last?.count ?? 0) + 1 : 0;
+    const isBack = stepsBack(before, seen);
+    if (isBack || seen.revision < before.revision) this.#twins.disagreed(other, endpoint);
+    else this.#twins.agreed(other, before.revision, endpoint, seen.revision);
+    const count = isBack ? (last?.count ?? 0) + 1 : 0;
     this.#steps.set(pair, { count, order: before.order });
     if (count >= PROOF && !this.#areApart(other, endpoint)) this.#apart = [...this.#apart, [other, endpoint]];
   }

@@ -25,7 +25,7 @@ const WAITS_MS = [500, 1000, 2000, 5000] as const;
 /** A restore overtakes one listing, or two. More in a row are reported. */
 const MAX_OVERTAKEN = 2;
 
-/** A larger list is not compared with the cluster's when its watch resumes. */
+/** A larger list is not compared with the cluster's after an outage. */
 const MAX_COMPARED = { keys: 1000, bytes: 64 * 1024 };
 
 /** Ranges that a user may read, at most; each takes a watch. */
@@ -36,8 +36,8 @@ const refusals: ReadonlySet<string> = new Set(['TOO_MANY_GRANTS', 'DIFFERENT_CLU
 
 /**
  * All keys of a cluster that the user may read, live: listed at one revision, then updated by a watch from the
- * next one. When a compaction removed events before the watch got them, or the cluster has another history or is another
- * one, lists the keys again, into the same list. Does not keep values. Costs the cluster one keys-only listing and a
+ * next one. When a compaction removed events before the watch got them, all endpoints were lost, or the cluster has another
+ * history or is another one, lists the keys again, into the same list. Does not keep values. Costs the cluster one keys-only listing and a
  * watch; starts at once.
  */
 export class Keyspace implements Disposable {
@@ -164,7 +164,8 @@ export class Keyspace implements Disposable {
     const relisted = relistedAfter(missed);
     this.#log.warn('events of the keys were missed', relisted);
     this.#tell({ relisted });
-    this.#changes.tellUnknown(missed.kind === 'compacted' ? missed.revision : missed.to);
+    if (missed.kind === 'outage') this.#changes.tellUnknown(BigInt(this.#status.value.revision ?? 0));
+    else this.#changes.tellUnknown(missed.kind === 'compacted' ? missed.revision : missed.to);
   }
 
   /**
@@ -195,13 +196,16 @@ export class Keyspace implements Disposable {
       },
       served: (isServed, failure, behind) => {
         if (isServed) followed();
-        if (isServed && wasLost) this.#resumed(ranges, latest, signal);
+        if (isServed && wasLost) this.#changes.tellResumed(latest);
         wasLost = !isServed && (wasLost || failure !== null);
         this.#tell({ phase: isServed ? servedPhase(behind) : { kind: 'resuming', failure } });
       },
     });
     try {
-      this.#missed(await orCancelled(following.missed, signal, 'Watch'));
+      const missed = await orCancelled(following.missed, signal, 'Watch');
+      const other = missed.kind === 'outage' ? await this.#compareKeys(ranges, latest, signal) : undefined;
+      signal.throwIfAborted();
+      this.#missed(other ?? missed);
     } finally {
       await following.dispose();
     }
@@ -211,18 +215,17 @@ export class Keyspace implements Disposable {
    * A cluster that was wiped and filled again can have the same IDs and landmarks, so a small list is compared as a whole. Not one of
    * several ranges, whose watches may be at different revisions.
    */
-  #resumed([range, ...more]: readonly KeyRange[], revision: bigint, signal: AbortSignal): void {
-    this.#changes.tellResumed(revision);
+  async #compareKeys([range, ...more]: readonly KeyRange[], revision: bigint, signal: AbortSignal): Promise<OtherHistory | undefined> {
     const { index } = this.keys;
     if (!range || more.length > 0 || this.#isMidRevision || index.size > MAX_COMPARED.keys) return;
     const views = Array.from({ length: index.size }, (_, at) => index.view(at));
     if (views.reduce((sum, { length }) => sum + length, 0) > MAX_COMPARED.bytes) return;
-    void this.#source.checkKeys(
-      range,
-      revision,
-      views.map((key) => Uint8Array.from(key)),
-      signal,
-    );
+    const others: OtherHistory[] = [];
+    const listening = this.#source.onOtherHistory((other) => others.push(other));
+    const keys = views.map((key) => Uint8Array.from(key));
+    await this.#source.checkKeys(range, revision, keys, signal);
+    void listening.dispose();
+    return others.pop();
   }
 
   /**
@@ -283,7 +286,7 @@ function servedPhase(behind: bigint | null): KeysStatus['phase'] {
 function relistedAfter(missed: Missed): NonNullable<KeysStatus['relisted']> {
   const at = new Date().toISOString();
   if (missed.kind === 'compacted') return { kind: 'compacted', compactRevision: String(missed.revision), at };
-  if (missed.kind === 'other-cluster') return { kind: missed.kind, at };
+  if (missed.kind === 'other-cluster' || missed.kind === 'outage') return { kind: missed.kind, at };
   return { kind: missed.kind, from: String(missed.from), to: String(missed.to), at };
 }
 

@@ -102,10 +102,7 @@ describe.each(scenarioEtcds())('the live keys of etcd $version', ({ folder }) =>
     proxy.heal();
     await until('they are as they are', () => keysOf(keyspace).join() === 'a,c,d');
     await stateOf(keyspace, 'live');
-    expect(keyspace.status.value.relisted).toMatchObject({
-      kind: 'compacted',
-      compactRevision: String(header?.revision),
-    });
+    expect(keyspace.status.value.relisted).toMatchObject({ kind: 'outage' });
     expect(change.value?.kind).toBe('unknown');
   });
 

@@ -107,6 +107,7 @@ export class EtcdChannel implements Disposable {
     this.lineage = lineage;
     this.#grpc.onLost(() => {
       lineage.clusterIdentity.interrupt(endpoint);
+      lineage.continuity.lost(endpoint);
       tokens.doubt(endpoint);
       if (this.#losses.spend() > 0)
         this.#resting ??= delay(LOSSES.everyMs).then(() => (this.#resting = null));

@@ -80,6 +80,7 @@ export class EtcdClient implements Disposable {
   readonly #redirected = new Listeners();
   readonly #clusters: Disposable;
   readonly #doubts: Disposable;
+  readonly #moves: Disposable;
   #recheck: NodeJS.Timeout | undefined;
   #comparing: Promise<void> | null = null;
   #disposed = false;
@@ -97,6 +98,9 @@ export class EtcdClient implements Disposable {
     this.#doubts = this.lineage.clusterIdentity.onDoubt(() => {
       clearTimeout(this.#recheck);
       this.#recheck = setTimeout(() => void this.check(), DOUBT_MS);
+    });
+    this.#moves = this.lineage.onMoved(() => {
+      if (this.#upstreams.some((upstream) => this.#isSpare(upstream))) this.#startComparing();
     });
     this.setEndpoints(endpoints);
   }
@@ -303,14 +307,15 @@ export class EtcdClient implements Disposable {
    */
   async pick({ freshMs = FRESH_MS, avoid }: { freshMs?: number; avoid?: Upstream } = {}): Promise<Upstream> {
     this.#refuseDivided();
-    const [current, cutOff] = [this.#current, this.#cutOff()];
+    const usable = this.#upstreams.filter((upstream) => !this.#isSpare(upstream));
+    const [current, cutOff] = [usable.find((upstream) => upstream === this.#current), this.#cutOff()];
     const isWhole = ({ endpoint }: Upstream) => !cutOff.includes(endpoint);
     if (current && current !== avoid && isWhole(current) && current.answeredWithin(freshMs)) return current;
-    const found = await bestWithLeader(this.#upstreams, avoid, isWhole);
+    const found = await bestWithLeader(usable, avoid, isWhole);
     // The probe's own answer may have shown different clusters, which has closed the upstream.
     this.#refuseDivided();
-    // The endpoints may have been replaced meanwhile.
-    if (!this.#upstreams.includes(found)) return this.pick({ freshMs });
+    // The endpoints may have been replaced meanwhile, or the answer has shown a twin.
+    if (!this.#upstreams.includes(found) || this.#isSpare(found)) return this.pick({ freshMs });
     this.#current = found;
     return found;
   }
@@ -331,6 +336,7 @@ export class EtcdClient implements Disposable {
     this.#disposed = true;
     void this.#clusters.dispose();
     void this.#doubts.dispose();
+    void this.#moves.dispose();
     clearTimeout(this.#recheck);
     for (const upstream of this.#upstreams) upstream.dispose();
   }
@@ -372,6 +378,14 @@ export class EtcdClient implements Disposable {
     await this.#comparing;
   }
 
+  #isSpare({ endpoint }: Upstream): boolean {
+    return this.lineage.clusterIdentity.isSpare(endpoint);
+  }
+
+  #startComparing(): void {
+    this.#comparing ??= this.#compare().finally(() => (this.#comparing = null));
+  }
+
   /** Asks endpoints that answer with one member ID in turn; `lineage` judges by their answers. */
   async #compare(): Promise<void> {
     for (let turn = 0; turn < TURNS; turn++) {
@@ -408,8 +422,7 @@ export class EtcdClient implements Disposable {
 
   #publish(): void {
     this.#health.value = this.#upstreams.map((upstream) => upstream.health);
-    if (this.lineage.clusterIdentity.hasTwins)
-      this.#comparing ??= this.#compare().finally(() => (this.#comparing = null));
+    if (this.lineage.clusterIdentity.hasTwins) this.#startComparing();
   }
 }
 

@@ -15,6 +15,7 @@ import { RevisionTimes } from '../revision-times';
 import { rpcPath } from '../rpcs';
 import { type ClusterGroup, ClusterIdentity } from '../cluster-identity';
 import { decoded } from './answer';
+import { Continuity } from './continuity';
 import { ReadValues } from './read-values';
 
 /**
@@ -70,6 +71,8 @@ export class Lineage {
   readonly times = new RevisionTimes();
   /** Whether the endpoints lead to more than one cluster. */
   readonly clusterIdentity = new ClusterIdentity(() => ++this.#order);
+  /** Since when each endpoint has answered, on any of the connection's channels. */
+  readonly continuity = new Continuity();
   readonly #wentBack = new Listeners<[WentBack]>();
   readonly #moved = new Listeners();
   #order = 0;
@@ -178,6 +181,7 @@ export class Lineage {
   heard(endpoint: string, asked: Asked, method: DescMethod, request: Message, answer: Message): void {
     const header = headerOf(answer);
     if (!header) return;
+    this.continuity.answered(endpoint);
     if (isMessage(answer, StatusResponseSchema))
       this.clusterIdentity.note(endpoint, asked.order, header, answer);
     if (asked.history !== this.#history) return;

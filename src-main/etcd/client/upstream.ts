@@ -153,6 +153,7 @@ export class Upstream implements Disposable {
   dispose(): void {
     this.#ended.abort();
     void this.#lost.dispose();
+    this.channel.lineage.continuity.lost(this.endpoint);
     this.channel.dispose();
   }
 
@@ -202,10 +203,13 @@ export class Upstream implements Disposable {
 
   #answered(): void {
     this.#answeredAt = this.#clock();
+    this.channel.lineage.continuity.answered(this.endpoint);
     if (this.#health.state !== 'answers') this.#set({ ...this.#health, state: 'answers', failure: null });
   }
 
   #failed(failure: FailureValue): void {
+    // A proxy keeps its connection while the members behind it are gone.
+    this.channel.lineage.continuity.lost(this.endpoint);
     const { state, failure: old } = this.#health;
     if (state === 'fails' && isDeepStrictEqual(old, failure)) return;
     this.#set({ ...this.#health, state: 'fails', failure });

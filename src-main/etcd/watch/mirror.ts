@@ -150,7 +150,7 @@ export class Mirror implements Disposable {
         else this.#listeners.emit();
       };
       const reconnects = this.#client.onReconnect(end);
-      const listener = { events, gap: end, uncertain: end, wentBack: end };
+      const listener = { events, gap: end, uncertain: end, wentBack: end, outage: end };
       const session = new WatchSession(this.#client, { ...this.#range, startRevision }, listener, this.#log);
       session.state.onChange(() => {
         const state = session.state.value;

@@ -8,6 +8,8 @@ import type { EtcdClient } from '../client/client';
 import type { Upstream } from '../client/upstream';
 import { retryVerdictOf } from '../retry-verdict';
 import { fromOwnStore, range } from '../calls/kv';
+import { SAFE_KEYS } from '../calls/page-limit';
+import { readSmallRange } from '../calls/small-range';
 import { KV } from '../gen/kv_pb';
 import { isOverLimit } from '../calls/value-pages';
 
@@ -56,7 +58,7 @@ const LANDMARK_MS = 2000;
 /** More than the key and the value of any landmark, with the rest of an answer. */
 const LANDMARK_BYTES = 16_384;
 /** Far more than the keys that `checkKeys` is asked to compare. */
-const KEYS_BYTES = 2 ** 20;
+const KEYS_BOUNDS = { keys: 10_000, bytes: 2 ** 20, pages: { first: SAFE_KEYS, max: 1000 } };
 
 /** Options for reading one key and at most a short value from a member's own store. */
 export function smallRead(client: EtcdClient, signal: AbortSignal): ChannelCallOptions {
@@ -107,8 +109,8 @@ export async function checkLandmarks(
 }
 
 /**
- * Tells the client's lineage when a range had other keys at a revision than `keys`, which are in order. Costs one linearizable read of
- * that many keys. Never fails: a read without an answer proves nothing.
+ * Tells the client's lineage when a range had other keys at a revision than `keys`, which are in order. Costs a linearizable read of
+ * the range's keys. Never fails: a read without an answer proves nothing.
  */
 export async function checkKeys(
   client: EtcdClient,
@@ -117,8 +119,7 @@ export async function checkKeys(
   signal: AbortSignal,
 ): Promise<void> {
   const asked = client.lineage.ask();
-  const request = { ...at, keysOnly: true, limit: BigInt(keys.length + 1) };
-  const answer = await range(client, request, { signal, maxBytes: KEYS_BYTES }).catch(() => null);
+  const answer = await readSmallRange(client, { ...at, keysOnly: true }, KEYS_BOUNDS, { signal }).catch(() => null);
   // A server that ignores the revision proves nothing either.
   if (!answer?.header || answer.kvs.some(({ modRevision }) => modRevision > at.revision)) return;
   const { kvs, header } = answer;
@@ -133,15 +134,14 @@ export function hasSoleMember({ health }: EtcdClient): boolean {
 }
 
 /**
- * Waits until the only endpoint that answers has caught up with its cluster. With several endpoints, the others report the
- * cluster's revision. Costs a linearizable read of one key. Returns its failure when it got no answer, and null otherwise.
+ * Waits until a member has caught up with its cluster, whose revision the lineage learns from that. Costs a linearizable read of
+ * one key. Returns its failure when it got no answer, and null otherwise.
  */
 export async function untilCaughtUp(
   client: EtcdClient,
   key: Uint8Array,
   signal: AbortSignal,
 ): Promise<Failure | null> {
-  if (!hasSoleMember(client)) return null;
   const failure = await range(client, { key, keysOnly: true }, { signal }).then(() => null, asFailure);
   return failure && gotNoAnswer(failure) ? failure : null;
 }

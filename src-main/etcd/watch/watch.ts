@@ -19,6 +19,7 @@ import type { Landmark, WentBack } from '../client/lineage';
 import { EventAssembler } from './event-assembler';
 import { deliverEvents } from './deliver-events';
 import { range } from '../calls/kv';
+import { hadOutage } from './outage';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
 import { ProxyGuard } from './proxy-guard';
@@ -63,6 +64,11 @@ export interface WatchListener {
    * from the revision after `to`; what happened in between is unknown.
    */
   wentBack(told: WentBack): void;
+  /**
+   * All endpoints were lost, and the watch is about to resume at the next revision. No other history was found, but a restore
+   * that has passed that revision cannot be ruled out.
+   */
+  outage?(): void;
 }
 
 export type WatchState =
@@ -97,6 +103,8 @@ export class WatchSession implements Disposable {
   /** The landmarks when it was interrupted; null while it is not. A listing may replace the lineage's own with those of another history. */
   #leftAt: readonly Landmark[] | null = null;
   #resumedAt = 0n;
+  /** When it last heard from a member, as a moment of the lineage's `continuity`. */
+  #heardAt: number;
   /** The last revision that the listener was told is uncertain. */
   #uncertainAt = 0n;
   /** False while a role refuses the wider range of `ownEnd`, but not the exact one. */
@@ -112,6 +120,7 @@ export class WatchSession implements Disposable {
     this.#listener = listener;
     this.#log = log;
     this.#assembler = new EventAssembler(range.startRevision ?? 0n);
+    this.#heardAt = client.lineage.continuity.now;
     this.#histories = client.lineage.onWentBack((told) => this.#wentBack(told));
     void this.#run();
   }
@@ -214,7 +223,7 @@ export class WatchSession implements Disposable {
         const { signal } = this.#ended;
         const failure =
           (await checkLandmarks(this.#client, found, signal, landmarks)) ??
-          (this.#leftAt && (await untilCaughtUp(this.#client, this.#range.key, signal)));
+          (await this.#checkInterruption(found));
         if (failure) return { upstream, failure };
       }
       if (this.#ended.signal.aborted) return { upstream, failure: null };
@@ -260,6 +269,20 @@ export class WatchSession implements Disposable {
       // A check of this attempt's start may still run.
       this.#attempting.abort();
     }
+  }
+
+  /** After an interruption, finds out what can be known of it. Returns the failure of a read that got no answer. */
+  async #checkInterruption(upstream: Upstream): Promise<Failure | null> {
+    if (!this.#leftAt) return null;
+    const client = this.#client;
+    const { signal } = this.#ended;
+    const { epoch } = client.lineage;
+    const isOutage = await hadOutage(client, upstream, this.#heardAt);
+    // Otherwise the other endpoints report the cluster's revision.
+    if (!isOutage && !hasSoleMember(client)) return null;
+    const failure = await untilCaughtUp(client, this.#range.key, signal);
+    if (isOutage && !failure && !signal.aborted && client.lineage.epoch === epoch) this.#listener.outage?.();
+    return failure;
   }
 
   /** Watches the same range from this watch's next revision on. */
@@ -322,6 +345,7 @@ export class WatchSession implements Disposable {
   ): Generator<unknown, boolean> {
     const { created, canceled, compactRevision, events, revision } = response;
     const assembler = this.#assembler;
+    this.#heardAt = this.#client.lineage.continuity.now;
     if (canceled) {
       const lostFrom = assembler.next;
       assembler.skipTo(compactRevision);

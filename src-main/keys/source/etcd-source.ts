@@ -56,6 +56,7 @@ function watchKeys(
         gap: ({ compactRevision }) => missed({ kind: 'compacted', revision: compactRevision }),
         uncertain: (revision) => missed({ kind: 'compacted', revision }),
         wentBack: (told) => missed(otherHistory(told)),
+        outage: () => missed({ kind: 'outage' }),
       },
       log,
     ),

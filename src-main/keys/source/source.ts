@@ -10,8 +10,11 @@ export interface KeyEvent {
   readonly revision: bigint;
 }
 
-/** Why events are missed: they were compacted before they arrived, or another history, or another cluster, answers now. */
-export type Missed = { readonly kind: 'compacted'; readonly revision: bigint } | OtherHistory;
+/**
+ * Why events are missed: they were compacted before they arrived, or another history, or another cluster, answers now. After an
+ * `outage` of all endpoints that may be so without a sign.
+ */
+export type Missed = { readonly kind: 'compacted'; readonly revision: bigint } | { readonly kind: 'outage' } | OtherHistory;
 
 /** The cluster was known to be at revision `from`, and what answers now is at `to`. */
 export interface OtherHistory {
@@ -56,7 +59,7 @@ export interface KeySource {
   clusterId(): string | undefined;
   /** Tells `onOtherHistory` when the cluster lacks a change that was seen. Fails as a read does. */
   checkHistory(signal: AbortSignal): Promise<void>;
-  /** Tells `onOtherHistory` when the range had other keys than these at that revision. One read; never fails. */
+  /** Tells `onOtherHistory` when the range had other keys than these at that revision. Never fails. */
   checkKeys(
     range: KeyRange,
     revision: bigint,

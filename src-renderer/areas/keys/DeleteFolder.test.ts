@@ -311,6 +311,7 @@ describe('the deletion of a folder', () => {
 it.each([
   { kind: 'other-history', from: '12', to: '5' },
   { kind: 'compacted', compactRevision: '1005' },
+  { kind: 'outage' },
 ] as const)('a count from before a restore cannot be confirmed: $kind', async (gap) => {
   const listed = { phase: { kind: 'live' }, keys: 2, revision: '12', scope: { kind: 'all' } } as const;
   status.send({ ...listed, relisted: null });

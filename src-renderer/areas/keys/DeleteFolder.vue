@@ -164,8 +164,8 @@ async function again(): Promise<void> {
 watch(useLive((signal) => engine.keys.status({ connection }, { signal })).state, (now, before) => {
   const gap = now?.relisted;
   if (!before || !gap || gap.at === before.relisted?.at || busy.value || job.value) return;
-  // A restore that raises the revision looks like a compaction.
-  if (gap.kind !== 'other-history' && gap.kind !== 'compacted') return;
+  // A restore that raises the revision looks like a compaction, and one that leaves no sign like an outage.
+  if (gap.kind === 'reloaded' || gap.kind === 'other-cluster') return;
   counted.value = null;
   countError.value = { code: 'COUNT_OUTDATED', data: {} };
 });

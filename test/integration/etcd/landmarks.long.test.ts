@@ -43,7 +43,7 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     proxy.cut();
     proxy.heal();
     await until('the watch resumes', () => markers().length > 1);
-    expect(markers()).toMatchObject([{ kind: 'started' }, { kind: 'resumed', complete: true }]);
+    expect(markers()).toMatchObject([{ kind: 'started' }, { kind: 'resumed', complete: false }]);
 
     proxy.redirect(restored.clientPort);
     await until('the tree has the new keys', () => textsOf(keyspace).includes('new2'));
@@ -62,7 +62,7 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
 
     proxy.cut();
     proxy.heal();
-    await until('the open key hears of it', () => open.value?.kind === 'resumed');
+    await until('the open key hears of it', () => open.value?.kind === 'unknown');
     await put(client, lost);
     await until('the tree has the put', () => keyspace.status.value.revision === '6');
     expect(client.lineage.epoch).toBe(0);

@@ -36,18 +36,21 @@ it('tells the keyboard, and those who have it read out, what may be read and why
   expect(relisted).toContain('before 1,100');
 });
 
-it('says that another cluster answers, rather than that the cluster went back', () => {
+it.each([
+  ['other-cluster', 'another cluster answers'],
+  ['outage', 'after a lost connection'],
+] as const)('says why the keys were loaded again, rather than that the cluster went back: %s', (kind, why) => {
   const status: KeysStatus = {
     phase: { kind: 'live' },
     keys: 3,
     revision: '29',
     scope: { kind: 'all' },
-    relisted: { kind: 'other-cluster', at: '2026-11-23T10:00:00.000Z' },
+    relisted: { kind, at: '2026-11-23T10:00:00.000Z' },
   };
   const wrapper = mount(TreeFooter, {
     props: { status, stale: false, stopped: false, held: false },
   });
-  expect(wrapper.text()).toContain('another cluster answers');
+  expect(wrapper.text()).toContain(why);
   expect(wrapper.text()).not.toContain('earlier state');
 });
 
