@@ -19,7 +19,7 @@ import type { Landmark, WentBack } from '../client/lineage';
 import { EventAssembler } from './event-assembler';
 import { deliverEvents } from './deliver-events';
 import { range } from '../calls/kv';
-import { hadOutage } from './outage';
+import { allLostSince, hadOutage } from './outage';
 import { ownEnd } from './own-range';
 import { leadsToProxy } from './proxy';
 import { ProxyGuard } from './proxy-guard';
@@ -138,6 +138,11 @@ export class WatchSession implements Disposable {
   /** The member's revision when the watch last resumed; 0 if it never did. Events up to that revision may be old. */
   get resumedAt(): bigint {
     return this.#resumedAt;
+  }
+
+  /** Whether all endpoints were lost since it last heard from a member. For a watch that another one will continue. */
+  get isAfterOutage(): boolean {
+    return allLostSince(this.#client, this.#heardAt);
   }
 
   /** Ends the watch; the end of its client does the same. */
