@@ -215,7 +215,11 @@ export class Keyspace implements Disposable {
    * A cluster that was wiped and filled again can have the same IDs and landmarks, so a small list is compared as a whole. Not one of
    * several ranges, whose watches may be at different revisions.
    */
-  async #compareKeys([range, ...more]: readonly KeyRange[], revision: bigint, signal: AbortSignal): Promise<OtherHistory | undefined> {
+  async #compareKeys(
+    [range, ...more]: readonly KeyRange[],
+    revision: bigint,
+    signal: AbortSignal,
+  ): Promise<OtherHistory | undefined> {
     const { index } = this.keys;
     if (!range || more.length > 0 || this.#isMidRevision || index.size > MAX_COMPARED.keys) return;
     const views = Array.from({ length: index.size }, (_, at) => index.view(at));

@@ -1,5 +1,6 @@
-import { Maintenance } from '../gen/maintenance_pb';
 import type { EtcdClient } from '../client/client';
+import type { Upstream } from '../client/upstream';
+import { status } from './maintenance';
 
 /*
  * etcd limits a page only by its number of keys, and holds a page several times over while it answers. Small values say
@@ -49,7 +50,9 @@ export function maxNames({ bytes, keys }: Store): number {
 
 /** See `Store.bytes`. One Status call, which never fails. */
 export function databaseBytes(client: EtcdClient, signal: AbortSignal | undefined): Promise<number | null> {
-  return client.call(Maintenance.method.status, {}, signal && { signal }).then(
+  const ask = (upstream: Upstream, attempt: AbortSignal) =>
+    upstream.call((channel) => status(channel, { signal: attempt }));
+  return client.readAtOne('Status', ask, signal).then(
     ({ dbSizeInUse, dbSize }) => Number(dbSizeInUse || dbSize),
     () => null,
   );

@@ -4,7 +4,8 @@ import type { Upstream } from '../client/upstream';
 /** Whether every endpoint in use is known to have been lost at some time since a moment of the lineage's `continuity`. */
 export function allLostSince({ endpoints, lineage }: EtcdClient, moment: number): boolean {
   return endpoints.every(
-    (endpoint) => lineage.clusterIdentity.isSpare(endpoint) || !lineage.continuity.hasStayed(endpoint, moment),
+    (endpoint) =>
+      lineage.clusterIdentity.isSpare(endpoint) || !lineage.continuity.hasStayed(endpoint, moment),
   );
 }
 

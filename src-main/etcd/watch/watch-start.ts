@@ -119,7 +119,9 @@ export async function checkKeys(
   signal: AbortSignal,
 ): Promise<void> {
   const asked = client.lineage.ask();
-  const answer = await readSmallRange(client, { ...at, keysOnly: true }, KEYS_BOUNDS, { signal }).catch(() => null);
+  const answer = await readSmallRange(client, { ...at, keysOnly: true }, KEYS_BOUNDS, { signal }).catch(
+    () => null,
+  );
   // A server that ignores the revision proves nothing either.
   if (!answer?.header || answer.kvs.some(({ modRevision }) => modRevision > at.revision)) return;
   const { kvs, header } = answer;

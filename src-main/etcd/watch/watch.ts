@@ -197,8 +197,10 @@ export class WatchSession implements Disposable {
         avoid = null;
         continue;
       }
-      this.#log.info('a watch was interrupted; another endpoint is tried', told);
-      this.#state.value = { kind: 'connecting', failure: failure.value };
+      const state = { kind: 'connecting', failure: failure.value } as const;
+      if (!isDeepStrictEqual(this.#state.value, state))
+        this.#log.info('a watch was interrupted; another endpoint is tried', told);
+      this.#state.value = state;
       await pause(backoff.next(), signal);
     }
   }

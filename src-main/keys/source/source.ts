@@ -14,7 +14,8 @@ export interface KeyEvent {
  * Why events are missed: they were compacted before they arrived, or another history, or another cluster, answers now. After an
  * `outage` of all endpoints that may be so without a sign.
  */
-export type Missed = { readonly kind: 'compacted'; readonly revision: bigint } | { readonly kind: 'outage' } | OtherHistory;
+export type Missed =
+  { readonly kind: 'compacted'; readonly revision: bigint } | { readonly kind: 'outage' } | OtherHistory;
 
 /** The cluster was known to be at revision `from`, and what answers now is at `to`. */
 export interface OtherHistory {

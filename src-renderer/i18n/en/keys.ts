@@ -90,7 +90,8 @@ export default {
     otherHistoryHint:
       'It was at revision {from} and then answered from revision {to}: a snapshot was restored, or another cluster answers. All keys were loaded again. What happened in between is not known.',
     outage: 'Reloaded at {at} after a lost connection',
-    outageHint: 'No endpoint stayed connected, so the cluster could have been restored meanwhile. All keys were loaded again.',
+    outageHint:
+      'No endpoint stayed connected, so the cluster could have been restored meanwhile. All keys were loaded again.',
     otherCluster: 'Reloaded at {at}: another cluster answers',
     otherClusterHint:
       'The cluster ID has changed: this connection leads to another cluster, or the cluster was restored. These keys are from the cluster that answers now.',

@@ -39,22 +39,25 @@ describe('after all endpoints were lost', () => {
     expect(open.value?.kind).toBe('unknown');
   });
 
-  it.each(['running', 'held back'])('a watch that is %s does not claim that nothing was missed', async (how) => {
-    const node = await startTwin();
-    const proxy = kept(await TcpProxy.open(node.clientPort));
-    const client = clientOf([proxy.url]);
-    const { watch, markers, keys } = await logOf(client, 2n);
-    const hold = how === 'held back' ? watch.holdBack() : null;
-    await write(client, 'before');
-    await until('the watch has the key', () => keys().includes('before'));
+  it.each(['running', 'held back'])(
+    'a watch that is %s does not claim that nothing was missed',
+    async (how) => {
+      const node = await startTwin();
+      const proxy = kept(await TcpProxy.open(node.clientPort));
+      const client = clientOf([proxy.url]);
+      const { watch, markers, keys } = await logOf(client, 2n);
+      const hold = how === 'held back' ? watch.holdBack() : null;
+      await write(client, 'before');
+      await until('the watch has the key', () => keys().includes('before'));
 
-    proxy.redirect(node.clientPort);
-    await write(clientOf([node.clientUrl]), 'after');
-    await until('the client is back', () => getKey(client, bytes('after')).then(Boolean, () => false));
-    await hold?.dispose();
-    await until('the watch goes on', () => keys().includes('after'));
-    expect(markers().at(-1)).toMatchObject({ kind: 'resumed', complete: false });
-  });
+      proxy.redirect(node.clientPort);
+      await write(clientOf([node.clientUrl]), 'after');
+      await until('the client is back', () => getKey(client, bytes('after')).then(Boolean, () => false));
+      await hold?.dispose();
+      await until('the watch goes on', () => keys().includes('after'));
+      expect(markers().at(-1)).toMatchObject({ kind: 'resumed', complete: false });
+    },
+  );
 });
 
 describe('two endpoints with one member ID', () => {

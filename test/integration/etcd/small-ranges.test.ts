@@ -99,7 +99,8 @@ async function scanAll(client: EtcdClient): Promise<void> {
 
 async function listAll(client: EtcdClient): Promise<void> {
   let keys = 0;
-  for await (const page of keyPages(client, folder, null, signal)) for (const { count } of page.runs()) keys += count;
+  for await (const page of keyPages(client, folder, null, signal))
+    for (const { count } of page.runs()) keys += count;
   expect(keys).toBe(400);
 }
 

@@ -39,20 +39,23 @@ it('tells the keyboard, and those who have it read out, what may be read and why
 it.each([
   ['other-cluster', 'another cluster answers'],
   ['outage', 'after a lost connection'],
-] as const)('says why the keys were loaded again, rather than that the cluster went back: %s', (kind, why) => {
-  const status: KeysStatus = {
-    phase: { kind: 'live' },
-    keys: 3,
-    revision: '29',
-    scope: { kind: 'all' },
-    relisted: { kind, at: '2026-11-23T10:00:00.000Z' },
-  };
-  const wrapper = mount(TreeFooter, {
-    props: { status, stale: false, stopped: false, held: false },
-  });
-  expect(wrapper.text()).toContain(why);
-  expect(wrapper.text()).not.toContain('earlier state');
-});
+] as const)(
+  'says why the keys were loaded again, rather than that the cluster went back: %s',
+  (kind, why) => {
+    const status: KeysStatus = {
+      phase: { kind: 'live' },
+      keys: 3,
+      revision: '29',
+      scope: { kind: 'all' },
+      relisted: { kind, at: '2026-11-23T10:00:00.000Z' },
+    };
+    const wrapper = mount(TreeFooter, {
+      props: { status, stale: false, stopped: false, held: false },
+    });
+    expect(wrapper.text()).toContain(why);
+    expect(wrapper.text()).not.toContain('earlier state');
+  },
+);
 
 it('claims no number of keys and no revision while none could be read, and says why', async () => {
   const failure = { code: 'AUTH_FAILED', data: { endpoint: 'http://a:1', user: 'ann' } } as const;

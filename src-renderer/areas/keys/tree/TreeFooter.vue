@@ -61,7 +61,8 @@ const relisted = computed(() => {
     const revision = formatNumber(why.compactRevision);
     return { text: t('keys.status.relisted', { at }), hint: t('keys.status.relistedHint', { revision }) };
   }
-  if (why.kind === 'outage') return { text: t('keys.status.outage', { at }), hint: t('keys.status.outageHint') };
+  if (why.kind === 'outage')
+    return { text: t('keys.status.outage', { at }), hint: t('keys.status.outageHint') };
   if (why.kind === 'other-cluster')
     return { text: t('keys.status.otherCluster', { at }), hint: t('keys.status.otherClusterHint') };
   const [from, to] = [formatNumber(why.from), formatNumber(why.to)];
