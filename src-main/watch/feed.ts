@@ -17,6 +17,8 @@ export interface FeedListener {
   events(events: readonly Event[]): void;
   /** No member serves it now; it will resume. */
   lost(failure: FailureValue | null): void;
+  /** All endpoints were lost, so a restore cannot be ruled out. The feed resumes at the next revision all the same. */
+  outage(): void;
   /** Changes in `[from, to]` were compacted before they arrived. The feed continues after that. */
   missed(from: bigint, to: bigint): void;
   /** Deletions made at that revision may be missing. */

@@ -79,6 +79,7 @@ export class LoggedWatch implements Disposable {
   #reopening: NodeJS.Timeout | undefined;
   /** Whether nothing was missed since the loss. */
   #complete = true;
+  #hadOutage = false;
   /** The last revision that may lack deletions. Each resume at it lacks them too. */
   #uncertainAt: string | null = null;
   /** The revision covered by closed feeds; the current feed may be further. */
@@ -209,6 +210,10 @@ export class LoggedWatch implements Disposable {
       following: (endpoint, revision) => this.#following(endpoint, revision),
       events: (events) => this.#events(events),
       lost: (failure) => this.#lost(failure),
+      outage: () => {
+        // A restored watch that has not begun can have missed nothing.
+        if (this.#from !== null) [this.#complete, this.#hadOutage] = [false, true];
+      },
       missed: (from, to) => {
         // A feed that was just served again goes on after the gap without a word.
         if (this.#resumed) this.#resumed = { ...this.#resumed, revision: (to + 1n).toString() };
@@ -278,8 +283,8 @@ export class LoggedWatch implements Disposable {
     const { at, ...resumed } = this.#resumed;
     this.#resumed = null;
     const complete = this.#complete && resumed.revision !== this.#uncertainAt;
-    this.#mark({ kind: 'resumed', ...resumed, complete }, at);
-    this.#complete = true;
+    this.#mark({ kind: 'resumed', ...resumed, complete, ...(this.#hadOutage && { outage: true }) }, at);
+    [this.#complete, this.#hadOutage] = [true, false];
   }
 
   #events(events: readonly Event[]): void {

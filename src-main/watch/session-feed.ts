@@ -41,6 +41,7 @@ function openSession(
         events: (events) => listener.events(events),
         gap: ({ lostFrom, lostTo }) => listener.missed(lostFrom, lostTo),
         uncertain: (revision) => listener.uncertain(revision),
+        outage: () => listener.outage(),
         wentBack: (told) => listener.otherHistory(told),
       },
       log,
@@ -80,6 +81,7 @@ function openSession(
       void store.dispose();
     },
     dispose() {
+      if (session.isAfterOutage) listener.outage();
       void resting?.histories.dispose();
       return store.dispose();
     },

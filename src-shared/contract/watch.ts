@@ -185,6 +185,8 @@ export const watchMarker = v.variant('kind', [
     endpoint: v.string(),
     afterMs: v.number(),
     complete: v.boolean(),
+    /** All endpoints were lost meanwhile, so a restore cannot be ruled out. */
+    outage: v.optional(v.boolean()),
   }),
   /** Changes in these revisions were compacted before they arrived and can no longer be known. */
   v.object({ kind: v.literal('missed'), from: decimal, to: decimal }),

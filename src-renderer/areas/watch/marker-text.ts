@@ -22,6 +22,7 @@ export function markerText(marker: WatchMarker): string {
   if (kind === 'uncertain') return t('watch.marker.uncertain', { revision });
   const { endpoint } = marker;
   if (kind === 'started' || kind === 'restored') return t(`watch.marker.${kind}`, { revision, endpoint });
-  const resumed = marker.complete ? 'resumed' : 'resumedAfterGap';
+  const incomplete = marker.outage ? 'resumedAfterOutage' : 'resumedAfterGap';
+  const resumed = marker.complete ? 'resumed' : incomplete;
   return t(`watch.marker.${resumed}`, { revision, endpoint, after: formatMs(marker.afterMs) });
 }

@@ -244,6 +244,8 @@ export default {
       'Quorate restarted: watching from revision {revision} on {endpoint}. Earlier changes are not in this log',
     resumed: 'Resumed at revision {revision} on {endpoint} after waiting {after}; nothing missed',
     resumedAfterGap: 'Resumed at revision {revision} on {endpoint} after waiting {after}',
+    resumedAfterOutage:
+      'Resumed at revision {revision} on {endpoint} after waiting {after}. No endpoint stayed connected, so a restore in between cannot be ruled out',
     missed:
       'Missed revisions {from} to {to}: compacted before they arrived. What changed in them is not known',
     missedOne: 'Missed revision {from}: compacted before it arrived. What changed in it is not known',
