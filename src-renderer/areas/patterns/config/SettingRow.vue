@@ -2,7 +2,6 @@
 import { Trash2, Undo2 } from '@lucide/vue';
 import { isOfType, type Property, typeOf } from '@shared/patterns/config';
 import { escapedOf } from '@shared/patterns/text';
-import { maskSecrets } from '@shared/values/secrets';
 import { SIGNS } from '@shared/values/signs';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
@@ -15,7 +14,7 @@ import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
 import { type ConfigEditor, MAX_VALUE_LENGTH } from './editor';
-import { hasSecret, readingOf } from './reading';
+import { readingOf } from './reading';
 
 /** One setting, with the control that suits its type. A type that was only guessed warns and forbids nothing. */
 const { editor, name, property } = defineProps<{
@@ -56,14 +55,16 @@ watch(
   () => (isTyped.value = false),
 );
 watch(draft, (now) => (isTyped.value &&= now !== undefined));
-const isMasked = computed(() => editor.isMasked && !isTyped.value && hasSecret(editor.shown(name)));
+const isMasked = computed(
+  () => editor.isMasked && !isTyped.value && editor.maskedOf(editor.shown(name)) !== null,
+);
 const options = computed(() => {
   const choices = type.value === 'boolean' ? ['false', 'true'] : property?.enum?.map(String);
   return (
     choices &&
     [...new Set([...choices, ...(text.value === '' ? [] : [text.value])])].map((value) => ({
       value,
-      label: shortened(editor.isMasked ? maskSecrets(value) : value),
+      label: shortened((editor.isMasked && editor.maskedOf(escapedOf(value))) || value),
     }))
   );
 });

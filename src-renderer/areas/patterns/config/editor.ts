@@ -12,7 +12,7 @@ import { engine } from '../../../rpc/engine';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatNumber, sharedStart, shortened } from '../../../words/format';
-import { hasSecret, readingOf } from './reading';
+import { useMasks } from './masks';
 import { useEntries } from './entries';
 
 /** A longer value needs a real editor. Characters. */
@@ -151,16 +151,12 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     });
 
   const isMasked = shallowRef(true);
-  const hasSecrets = computed(() => {
-    const earlier = state().history.flatMap(({ keys }) => keys.map(({ before }) => before));
-    const now = [...state().entries, ...drafts.value].map(({ value }) => value);
-    return [...now, ...earlier].some(hasSecret);
-  });
+  const { hasSecrets, maskedOf, noteCompared } = useMasks(state, () => drafts.value);
 
   /** A value in a few words, without its secrets while those are masked. A long one begins near its first difference from `other`. */
   function briefly(value: string | null, longest = 60, other: string | null = null): string {
     if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
-    const readable = (each: string) => (isMasked.value && readingOf(each).masked) || each;
+    const readable = (each: string) => (isMasked.value && maskedOf(each)) || each;
     const text = readable(value);
     const same = other && other !== value && text.length > longest ? sharedStart(text, readable(other)) : 0;
     return shortened(same > longest / 2 ? `…${text.slice(same - longest / 4)}` : text, longest);
@@ -180,6 +176,8 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     send,
     isMasked,
     hasSecrets,
+    maskedOf,
+    noteCompared,
     briefly,
     toggleSecrets: () => void (isMasked.value = !isMasked.value),
     /** What the schema refused in a field of the form. A refused rollback says nothing of the values that the form shows. */
