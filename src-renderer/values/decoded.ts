@@ -1,5 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type DecodedValue, type FormatName, SMALL_TEXT } from '@shared/contract/values';
+import { MASK } from '@shared/values/secrets';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { restAfterDrawing } from '../rpc/batch';
 import { engine, transportState } from '../rpc/engine';
@@ -29,23 +30,34 @@ export interface Decoding<P extends Pair> extends DecodedValue {
 /** After a larger content, the window gets time for input. Bytes. */
 const QUICK_TO_DRAW = 64 * 1024;
 
-/** What the engine has sent along with a value. It is used once, and saves sending the value back. */
-export const decodedAhead = new WeakMap<
-  Uint8Array,
-  { readonly decoded?: DecodedValue | undefined; readonly ticket?: string | undefined }
->();
+interface Ahead {
+  readonly decoded?: DecodedValue | undefined;
+  readonly ticket?: string | undefined;
+  readonly masked?: string | undefined;
+}
 
+/** What the engine has sent along with a value, which saves sending the value back. Only `masked` is used more than once. */
+export const decodedAhead = new WeakMap<Uint8Array, Ahead>();
+
+/** A value that the engine has not judged is hidden. */
 function asStored<P extends Pair>(of: P): Decoding<P> {
+  const { masked } = decodedAhead.get(of.value) ?? { masked: MASK };
   return {
     of,
     content: of.value,
     steps: [],
     language: null,
     fact: null,
+    masked,
     choices: [],
     readings: [],
     stopped: null,
   };
+}
+
+/** Whether a value can be shown before it is decoded: it is plain text, and the engine has said what is secret in it. */
+function isReady(value: Uint8Array): boolean {
+  return decodedAhead.has(value) && isPlain(value);
 }
 
 /**
@@ -65,10 +77,11 @@ export function useDecoded<P extends Pair>(
   async function decode(of: P, by: Route): Promise<Decoding<P>> {
     const { key, value } = of;
     error.value = null;
-    if (value.length > SMALL_TEXT && by.steps.length === 0 && isPlain(value)) return asStored(of);
+    if (value.length > SMALL_TEXT && by.steps.length === 0 && isReady(value)) return asStored(of);
     try {
-      const { decoded, ticket } = (by === AUTOMATIC ? decodedAhead.get(value) : undefined) ?? {};
-      decodedAhead.delete(value);
+      const ahead = decodedAhead.get(value);
+      const { decoded, ticket } = (by === AUTOMATIC ? ahead : undefined) ?? {};
+      if (ahead) decodedAhead.set(value, { masked: ahead.masked ?? (ahead.decoded?.masked && MASK) });
       const options = { signal: abort.signal };
       const found =
         decoded ??
@@ -102,7 +115,7 @@ export function useDecoded<P extends Pair>(
   const now = computed(() => {
     const of = source();
     if (!of) return null;
-    const isAtHand = answer.value?.of !== of && !answer.value?.steps.length && isPlain(of.value);
+    const isAtHand = answer.value?.of !== of && !answer.value?.steps.length && isReady(of.value);
     return isAtHand ? asStored(of) : answer.value;
   });
   return {
@@ -113,7 +126,7 @@ export function useDecoded<P extends Pair>(
     /** Shows what was just saved, without waiting for the engine to decode it. */
     assume(of: P, steps: FormatName[], content: Uint8Array): void {
       const like = answer.value?.steps.join() === steps.join() ? answer.value : asStored(of);
-      answer.value = { ...like, of, steps, content };
+      answer.value = { ...like, of, steps, content, masked: answer.value?.masked && MASK };
     },
   };
 }

@@ -7,11 +7,13 @@ import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
 import { toasts } from '../../ui/overlays/toast';
+import { undecoded, withoutFormats } from '../../values/decoded.fixture';
 import CreateKey from './CreateKey.vue';
 
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
+withoutFormats();
 const { put } = fakeEngine.keys;
 const { state: status } = fakeLive(fakeEngine.keys.status);
 
@@ -322,6 +324,7 @@ describe('the form of a new key', () => {
 
     await wrapper.setProps({ open: false });
     await wrapper.setProps({ open: true, copied: { ...copied, value: bytes('{"a":1}') } });
+    await flushPromises();
     expect(value().element.value).toBe('{"a":1}');
     expect(wrapper.text()).not.toContain('What you typed earlier');
     await field('Key').setValue('/app/alan');
@@ -345,7 +348,24 @@ describe('the form of a new key', () => {
     if (edit) await value().setValue(edit);
     await wrapper.setProps({ open: false });
     await wrapper.setProps({ open: true, copied: { key, value: bytes('v2') } });
+    await flushPromises();
     expect(typed()).toEqual(['/app/alan', shown, '']);
+  });
+
+  it('a copy hides its secrets until they are asked for, and is saved whole', async () => {
+    fakeEngine.values.decode.mockResolvedValue({ ...undecoded, masked: 'token: ••••••••' });
+    const { wrapper, value, button, submit } = show();
+    const copied = { key: bytes('/app/ada'), value: bytes('token: hunter2') };
+    await wrapper.setProps({ open: false });
+    await wrapper.setProps({ open: true, copied });
+    expect(value().element.value).toBe('');
+    await flushPromises();
+    expect(value().element.value).toBe('token: ••••••••');
+    await button('Show secrets')?.trigger('click');
+    expect(value().element.value).toBe('token: hunter2');
+    await button('Hide secrets')?.trigger('click');
+    await submit();
+    expect(put).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ value: copied.value }), anySender);
   });
 
   it('keeps separate input for each connection', async () => {

@@ -19,6 +19,7 @@ import UiField from '../../ui/form/UiField.vue';
 import UiKeptInput from '../../ui/form/UiKeptInput.vue';
 import { announceConflict, announceFailedWrite } from '../../words/announce';
 import { formatNumber } from '../../words/format';
+import { useCopyMask } from './drafts/copy-mask';
 import {
   copyNameOf,
   type CreateField,
@@ -39,6 +40,8 @@ import { useLiveOf } from '../../rpc/live';
 import { newSender } from '../../rpc/wire';
 import { problemIn } from './pane/value-check';
 import ValueEditor from './pane/ValueEditor.vue';
+import DraftCharsets from './value/DraftCharsets.vue';
+import SecretsButton from '../../values/SecretsButton.vue';
 import { loadValue } from './value/value-files';
 import { autoMode } from '../../values/value-mode';
 
@@ -151,6 +154,11 @@ const value = computed({
   set: (draft) => (input.value.value = draft),
 });
 const shown = computed(() => (value.value ? shownOf(value.value) : { text: '', as: 'exact' as const }));
+const { masked, hasSecrets, isRevealed } = useCopyMask(
+  connection,
+  () => (open.value ? copied : null),
+  () => value.value,
+);
 /** Everything that is sent, to decide whether a failure still applies. */
 const typedNow = computed(() => JSON.stringify([input.value.key, shown.value.text, input.value.lease]));
 
@@ -270,14 +278,17 @@ function openExisting(key: Uint8Array): void {
         <div class="flex h-[min(240px,32vh)] flex-col">
           <ValueEditor
             v-if="value"
-            :shown="shown"
+            :shown="masked === null ? shown : { text: masked, as: 'exact' }"
+            :readonly="masked !== null"
             :mode="value.mode"
             :label="t('keys.create.value')"
-            editor-key="new"
+            :editor-key="`new ${masked === null}`"
             :error="errors.value"
             @mode="(mode) => value && (value = inMode(value, mode))"
             @text="(text) => value && (value = valueTyped(value.mode, text))"
           >
+            <template #formats><DraftCharsets :draft="value" @change="value = $event" /></template>
+            <SecretsButton v-if="hasSecrets" :is-masked="!isRevealed" @click="isRevealed = !isRevealed" />
             <UiButton size="sm" variant="ghost" :icon="FileUp" :disabled="shown.text !== ''" @click="load">{{
               t('values.file.load')
             }}</UiButton>

@@ -15,6 +15,7 @@ import playground from './playground';
 import reasons from './reasons';
 import search from './keys/search';
 import schemas from './keys/schemas';
+import secrets from './secrets';
 import settings from './settings';
 import shell from './shell';
 import subtree from './keys/subtree';
@@ -47,6 +48,7 @@ export const texts = {
   etcdctl,
   search,
   values,
+  secrets,
   schemas,
   subtree,
   terminal,

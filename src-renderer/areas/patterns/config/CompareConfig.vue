@@ -19,7 +19,6 @@ import KeyText from '../../../values/KeyText.vue';
 import SecretsButton from '../../../values/SecretsButton.vue';
 import { compareTexts } from '../../../words/format';
 import { type ConfigEditor, MAX_VALUE_LENGTH } from './editor';
-import { hasSecret } from './reading';
 
 /** A button that compares the configuration with another prefix, in any cluster. */
 const { editor, isStale } = defineProps<{ editor: ConfigEditor; isStale?: boolean }>();
@@ -54,6 +53,7 @@ const { state, error } = useLiveOf(
   (input, signal) => engine.patterns.watch(input, { signal }),
   { paced: true },
 );
+watch(state, (now) => now && editor.noteCompared(now), { flush: 'sync' });
 const rows = computed(() => {
   const theirs = new Map(state.value?.entries.map(({ name, value }) => [name, value]));
   return [...new Set([...editor.entries.keys(), ...theirs.keys()])]
@@ -62,7 +62,7 @@ const rows = computed(() => {
     .filter(({ here, there }) => here !== there)
     .sort((one, another) => compareTexts(one.name, another.name));
 });
-const hasSecrets = computed(() => rows.value.some(({ here, there }) => [here, there].some(hasSecret)));
+const hasSecrets = computed(() => rows.value.some(({ here, there }) => [here, there].some(editor.maskedOf)));
 /** Shorter when many cells are slow to draw (see `shortened`), so that together they take no longer than one setting can. */
 const longest = computed(() => {
   const cells = rows.value

@@ -17,9 +17,15 @@ enableAutoUnmount(afterEach);
 
 const LONG = 'x'.repeat(50_000);
 
+/** A setting as the engine sends it. */
+function entryOf([name, value]: [string, string]) {
+  const masked = value.replaceAll('hunter2', '••••••••');
+  return sampleEntry({ name, value, ...(masked !== value && { masked }) });
+}
+
 function formOf(values: Readonly<Record<string, string>>) {
   setActivePinia(createPinia());
-  const state = sampleSite(Object.entries(values).map(([name, value]) => sampleEntry({ name, value })));
+  const state = sampleSite(Object.entries(values).map(entryOf));
   const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
   return { editor, form: mount(ConfigForm, { attachTo: document.body, props: { editor, apps: ['app-1'] } }) };
 }
@@ -82,6 +88,7 @@ it('a password is hidden in the form and in a trial until the user asks for it',
 
 it('a field stays while a password is typed into it, but one that is taken from elsewhere is hidden', async () => {
   const { form, editor } = formOf({ taken: '', typed: '' });
+  editor.noteCompared(sampleSite([entryOf(['taken', DSN])]));
   editor.set('taken', DSN);
   await form.get('li:last-child textarea').setValue(DSN);
   expect(form.findAll('li').map((row) => row.find('textarea').exists())).toEqual([false, true]);

@@ -1,11 +1,8 @@
-import { escapedOf, plainOf } from '@shared/patterns/text';
-import { maskSecrets } from '@shared/values/secrets';
+import { plainOf } from '@shared/patterns/text';
 
 interface Reading {
   /** See `plainOf`. */
   readonly plain: string | null;
-  /** Escaped, with its secrets masked; null when it has none. */
-  readonly masked: string | null;
 }
 
 /** The largest configuration fits twice, in escaped characters. */
@@ -22,20 +19,8 @@ export function readingOf(value: string | null): Reading {
     known.clear();
     characters = 0;
   }
-  const reading = read(value);
+  const reading = { plain: plainOf(value) };
   known.set(value, reading);
   characters += value.length;
   return reading;
-}
-
-/** Whether an escaped value has a secret that Quorate recognises. */
-export function hasSecret(value: string | null): boolean {
-  return readingOf(value).masked !== null;
-}
-
-function read(value: string): Reading {
-  const plain = plainOf(value);
-  const masked = maskSecrets(plain ?? value);
-  if (masked === (plain ?? value)) return { plain, masked: null };
-  return { plain, masked: plain === null ? masked : escapedOf(masked) };
 }

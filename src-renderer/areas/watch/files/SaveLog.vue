@@ -10,11 +10,12 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiRadios from '../../../ui/form/UiRadios.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { useWatchFilter } from '../filter/filter';
 
-/** Asks what of a watch's log goes to a file, and into which folder. */
+/** Asks what of a watch's log goes to a file, and into which folder. Asks again before secrets go there. */
 const { watch } = defineProps<{ watch: WatchInfo }>();
 const open = defineModel<boolean>('open', { required: true });
 const filter = useWatchFilter();
@@ -38,11 +39,21 @@ const folderError = computed(() =>
   'path' in (failureOf(error.value)?.data ?? {}) ? failureSentence(error.value) : null,
 );
 
+async function start(): Promise<void> {
+  const folder = typed.value.trim() || usual.value;
+  await engine.watch.startFile({ watch: watch.id, purpose: purpose.value, filter: filter.applied, folder });
+  open.value = false;
+}
+
+const isAsking = ref(false);
 const submit = () =>
   attempt(async () => {
-    const folder = typed.value.trim() || usual.value;
-    await engine.watch.startFile({ watch: watch.id, purpose: purpose.value, filter: filter.applied, folder });
-    open.value = false;
+    // Nobody knows yet what a file that keeps growing will hold.
+    const mustAsk =
+      purpose.value !== 'export' ||
+      (await engine.watch.holdsSecrets({ watch: watch.id, filter: filter.applied }));
+    if (mustAsk) isAsking.value = open.value;
+    else await start();
   });
 </script>
 
@@ -67,6 +78,13 @@ const submit = () =>
       </UiField>
       <UiFailure v-if="error !== null && folderError === null" :error="error" />
     </form>
+    <UiConfirm
+      v-model:open="isAsking"
+      :title="t(purpose === 'export' ? 'secrets.log.holds' : 'secrets.log.mayHold')"
+      :text="t('secrets.log.text')"
+      :submit="t('secrets.log.submit')"
+      @confirm="attempt(start)"
+    />
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
       <UiButton type="submit" :form="form" variant="primary" :busy="busy">{{
