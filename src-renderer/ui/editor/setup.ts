@@ -12,7 +12,7 @@ import { find } from './find/find';
 import { gaps } from './gaps';
 import { hexFrame } from './hex';
 import { limitedKeymap } from './keymap';
-import { insertCrlf, withLineEndsOf } from './lines/line-ends';
+import { crlfCursor, crlfEdits } from './lines/line-ends';
 import { lineModes } from './line-modes';
 import { signs } from './signs';
 import { editorTheme } from './theme';
@@ -29,6 +29,7 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
   return [
     EditorState.lineSeparator.of('\n'),
     EditorState.phrases.of(phrases),
+    crlfCursor,
     signs,
     gaps,
     drawSelection(),
@@ -42,14 +43,9 @@ export function basics(phrases: Readonly<Record<string, string>>): Extension {
 /** Tab is left to the page, so it leaves the editor like any field. */
 export const editing: Extension = [
   history(),
-  EditorView.clipboardInputFilter.of(withLineEndsOf),
+  crlfEdits,
   highlightActiveLineGutter(),
-  keymap.of([
-    { key: 'Enter', run: insertCrlf, shift: insertCrlf },
-    ...limitedKeymap,
-    ...historyKeymap,
-    ...foldKeymap,
-  ]),
+  keymap.of([...limitedKeymap, ...historyKeymap, ...foldKeymap]),
 ];
 
 /** For read-only text: navigable by keyboard. */

@@ -19,6 +19,7 @@ beforeAll(async () => {
   await putAll(endpoint, [
     ['words', 'one=1 two=2 three=3 four=4'],
     ['paths', 'C:\\new\r\nC:\\new\r\n'],
+    ['greeting', 'Welcome\r\nback\r\n'],
     ['binary', Buffer.from('word\xff', 'latin1')],
     ['counted', 'x x x'],
     ['colours', '{"a": "word", "b": "word"}'],
@@ -78,6 +79,21 @@ it('takes a plain query and its replacement as they are, also from the selection
   await click('Replace all');
   await expect.poll(() => keys.value.innerText()).toMatch(/^D:\\new\\temp/);
   expect(await keys.value.locator('.cm-return').count()).toBe(2);
+});
+
+it('types before the CRLF of a line, after End and after a click behind the line', async () => {
+  const { keyboard } = keys.page;
+  const lines = keys.value.locator('.cm-line');
+  await keys.show('greeting');
+  for (const key of ['Control+Home', 'End']) await keys.value.press(key);
+  await keyboard.type(' home');
+  for (const word of [' again', '!']) {
+    await lines.nth(1).click();
+    await keyboard.type(word);
+  }
+  await keyboard.press('Enter');
+  await keyboard.type('Ann');
+  await expect.poll(() => lines.allTextContents()).toEqual(['Welcome homeCR', 'back again!CR', 'AnnCR', '']);
 });
 
 it('says how many matches it replaced, and undoes that while a button has the focus', async () => {

@@ -22,7 +22,8 @@ interface Replacement {
 const SET_OR_ESCAPE = /\[(?:\\.|[^\\\]])*\]|\\(?:x0[dD]|u000[dD]|.)/gs;
 /** Any place but between CR and LF. With `\r` in the source, the library would stop searching line by line. */
 const OUTSIDE_CRLF = String.raw`(?<!\x0d$)`;
-const LINE_END = String.raw`(?:\r\n|(?<!\r)\n)`;
+/** `\n`, `\s`, or a set that includes one of them. */
+const MATCHES_LF = /^(?:\[(?!\^)(?:\\.|[^\\])*?)?\\[ns]/s;
 /** Any place but inside a word. The library's `wholeWord` misses matches of a pattern that can span lines. */
 const WORD_EDGE = String.raw`(?:(?<![\p{Alphabetic}\p{M}\p{N}_])|(?![\p{Alphabetic}\p{M}\p{N}_]))`;
 const ESCAPES: Readonly<Record<string, string>> = { '\\n': '\n', '\\r': '\r', '\\t': '\t', '\\\\': '\\' };
@@ -87,10 +88,12 @@ function namesCr(source: string): boolean {
   return source.match(SET_OR_ESCAPE)?.some((piece) => /^\\(?:r|x0d|u000d)$/i.test(piece)) ?? false;
 }
 
-/** CR is an ordinary character in our editors. This makes `\n` match a whole CRLF, and lets no match begin or end inside one. */
+/** CR is an ordinary character in our editors. This makes `\n` and `\s` match a whole CRLF, and lets no match begin or end inside one. */
 function keepingCrlf(source: string): string {
   if (namesCr(source)) return source;
-  const withLineEnds = source.replace(SET_OR_ESCAPE, (piece) => (piece === '\\n' ? LINE_END : piece));
+  const withLineEnds = source.replace(SET_OR_ESCAPE, (piece) =>
+    MATCHES_LF.test(piece) ? String.raw`(?:\r\n|(?!\r\n)${OUTSIDE_CRLF}${piece})` : piece,
+  );
   return `${OUTSIDE_CRLF}(?:${withLineEnds})${OUTSIDE_CRLF}`;
 }
 

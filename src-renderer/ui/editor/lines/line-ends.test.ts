@@ -1,44 +1,95 @@
-import { EditorState } from '@codemirror/state';
-import { expect, test } from 'vitest';
-import { insertCrlf, withLineEndsOf } from './line-ends';
+import { undo } from '@codemirror/commands';
+import { EditorView, runScopeHandlers } from '@codemirror/view';
+import { expect, onTestFinished, test } from 'vitest';
+import { basics, editing } from '../setup';
 
-/** Presses Enter at the bar; null when the command leaves it to the next one. */
-function enterIn(marked: string): string | null {
-  const at = marked.indexOf('|');
-  const state = EditorState.create({
-    doc: marked.replace('|', ''),
-    selection: { anchor: at },
-    extensions: EditorState.lineSeparator.of('\n'),
-  });
-  const after: EditorState[] = [];
-  insertCrlf({ state, dispatch: (transaction) => after.push(transaction.state) });
-  const [now] = after;
-  if (!now) return null;
-  const { head } = now.selection.main;
-  return `${now.sliceDoc(0, head)}|${now.sliceDoc(head)}`;
+/** An editor whose cursor is at the bar. */
+function editorOf(marked: string): EditorView {
+  const selection = { anchor: marked.indexOf('|') };
+  const view = new EditorView({ doc: marked.replace('|', ''), selection, extensions: [basics({}), editing] });
+  onTestFinished(() => view.destroy());
+  return view;
 }
 
+function markedIn({ state }: EditorView): string {
+  const { head } = state.selection.main;
+  return `${state.sliceDoc(0, head)}|${state.sliceDoc(head)}`;
+}
+
+function after(marked: string, keys: string): string {
+  const view = editorOf(marked);
+  for (const each of keys.split(' ')) {
+    const [altKey = false, ctrlKey = false, shiftKey = false] = ['Alt', 'Ctrl', 'Shift'].map((name) =>
+      each.includes(`${name}+`),
+    );
+    const event = new KeyboardEvent('keydown', { key: each.replace(/.*\+/, ''), altKey, ctrlKey, shiftKey });
+    runScopeHandlers(view, event, 'editor');
+  }
+  return markedIn(view);
+}
+
+const withCrlf = (text: string) => text.replaceAll('\n', '\r\n');
+
 test.each([
-  ['in the middle of a line', 'a|b\r\nc', 'a\r\n|b\r\nc'],
-  ['before the end of a line', 'a|\r\nc', 'a\r\n|\r\nc'],
-  ['within the end of a line', 'a\r|\nc', 'a\r\n|\r\nc'],
-  ['at the start of a line', 'a\r\n|c', 'a\r\n\r\n|c'],
-  ['at the end of the text', 'a\r\nc|', 'a\r\nc\r\n|'],
-])('Enter in a text with CRLF inserts CRLF %s', (_where, before, after) => {
-  expect(enterIn(before)).toBe(after);
+  'End',
+  'End End',
+  'End Enter',
+  'Shift+End Backspace',
+  'ArrowRight',
+  'ArrowLeft',
+  'Shift+ArrowRight Delete',
+  'Shift+ArrowLeft Delete',
+  'Enter',
+  'Ctrl+Enter',
+  'Backspace',
+  'Delete',
+  'Ctrl+Delete',
+  'Ctrl+Backspace',
+  'Alt+ArrowUp',
+  'Alt+ArrowDown',
+  'Shift+Alt+ArrowUp',
+  'Shift+Alt+ArrowDown',
+])('%s does to CRLF what it does to LF, wherever the cursor is', (keys) => {
+  const text = 'ab\n\n  cd \nef\ng';
+  for (let at = 0; at <= text.length; at++) {
+    const marked = `${text.slice(0, at)}|${text.slice(at)}`;
+    expect(after(withCrlf(marked), keys), JSON.stringify(marked)).toBe(withCrlf(after(marked, keys)));
+  }
 });
 
-test('Enter in a text with LF alone is left to the next command', () => {
-  expect(enterIn('a|b\nc')).toBeNull();
-  expect(enterIn('|')).toBeNull();
+test.each([
+  ['a|\r\nb\nc\r\n', 'Enter', 'a\r\n|\r\nb\nc\r\n'],
+  ['a\r\nb|\nc\r\n', 'Enter', 'a\r\nb\n|\nc\r\n'],
+  ['a|\r\nb\nc\r\n', 'Delete', 'a|b\nc\r\n'],
+  ['a\r\nb\n|c\r\n', 'Backspace', 'a\r\nb|c\r\n'],
+  ['a\r\nb|\nc\r\n', 'Alt+ArrowUp', 'b|\na\r\nc\r\n'],
+  ['a|\rb\r\n', 'Delete', 'a|b\r\n'],
+])('in the mixed text %j, %s keeps the other line ends', (before, keys, result) => {
+  expect(after(before, keys)).toBe(result);
+});
+
+test('a click behind a line puts the cursor before its CRLF', () => {
+  const view = editorOf('|a\r\nb');
+  view.dispatch({ selection: { anchor: 2 }, userEvent: 'select.pointer' });
+  expect(markedIn(view)).toBe('a|\r\nb');
 });
 
 test.each([
-  ['a\r\n', 3, 'c\r\nd\r\n'],
-  ['a\r\n', 0, 'c\nd\r\n'],
-  ['ab\n', 3, 'c\nd\r\n'],
-])('a paste into %j, from %i to its end, is %j', (doc, anchor, pasted) => {
-  const extensions = EditorState.lineSeparator.of('\n');
-  const state = EditorState.create({ doc, selection: { anchor, head: doc.length }, extensions });
-  expect(withLineEndsOf('c\nd\r\n', state)).toBe(pasted);
+  ['a|\r\n', 'ac\r\nd\r\n|\r\n'],
+  ['a\r\n|', 'a\r\nc\r\nd\r\n|'],
+  ['a|\n', 'ac\nd\r\n|\n'],
+  ['|', 'c\nd\r\n|'],
+])('a paste into %j gives %j, and one undo takes it back', (before, result) => {
+  const view = editorOf(before);
+  view.dispatch(view.state.replaceSelection('c\nd\r\n'), { userEvent: 'input.paste' });
+  expect(markedIn(view)).toBe(result);
+  undo(view);
+  expect(markedIn(view)).toBe(before);
+});
+
+test('a CR that Find selected can be deleted alone', () => {
+  const view = editorOf('|a\r\nb');
+  view.dispatch({ selection: { anchor: 1, head: 2 }, userEvent: 'select.search' });
+  view.dispatch(view.state.replaceSelection(''), { userEvent: 'delete.selection' });
+  expect(markedIn(view)).toBe('a|\nb');
 });
