@@ -2,13 +2,12 @@ import { CLUSTER, type Moment } from '@shared/contract/moments';
 import type { Fact, Story } from '@shared/contract/stories';
 import { MAX_LANES } from '@shared/contract/timeline';
 import { quorumOf } from '@shared/etcd/quorum';
+import type { FirstLeader } from './first-leader';
 import { StoryBuilder } from './story-builder';
 import { absenceOf, type Evidence, isCandidacy, Roster } from './roster';
 
-/**
- * An event counts as an election's cause only within this time before it: five default election timeouts. Microseconds.
- */
-const RECENT = 5e6;
+/** An event counts as an election's cause only within this time before it: five default election timeouts. Microseconds. */
+export const RECENT = 5e6;
 /** The app notes its own times in milliseconds. Microseconds. */
 const APP_CLOCK_STEP = 1000;
 /** Refusals that are remembered for an election whose story has not begun. */
@@ -56,6 +55,19 @@ export class Narrator {
   /** When the leader stepped down by itself, and who was absent then; null if the vacancy began otherwise. */
   #stepDown: { readonly at: number; readonly absences: readonly Evidence[] } | null = null;
   #heard = 0;
+
+  /** `first` led before the first moment, so its election has no story. */
+  constructor(first: FirstLeader | null = null) {
+    if (!first) return;
+    const builder = new StoryBuilder('election', null, 0);
+    builder.end(0, first.node);
+    this.#leadership = { ...first, builder, suspectedCause: null };
+  }
+
+  /** The story of the time without a leader, or else that of the leader's election. */
+  get latest(): StoryBuilder | null {
+    return this.#vacancy ?? this.#leadership?.builder ?? null;
+  }
 
   hear(told: Moment): void {
     const moment = { ...told, index: this.#heard++ };
@@ -160,7 +172,7 @@ export class Narrator {
       this.#vacate(at).cause(moment, { kind: what.why, term });
     else if (what.kind === 'forced') {
       const { hasPreVote } = this.#roster.of(node);
-      this.#vacate(at).cause(moment, { kind: 'toppled', peer: what.peer, term, hasPreVote });
+      this.#vacate(at).cause(moment, { ...what, kind: 'toppled', term, hasPreVote });
     }
   }
 

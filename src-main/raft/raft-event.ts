@@ -13,20 +13,20 @@ const ballotOf = (word: string | undefined): Ballot => (word === 'Pre' ? 'pre-vo
 
 type Groups = readonly (string | undefined)[];
 
-/** What follows the own ID; the same from 3.4 to 3.7. */
+/** What follows the own ID; the same from 3.3 to 3.7. */
 const PATTERNS: readonly (readonly [RegExp, (groups: Groups, own: string) => RaftHappening | null])[] = [
   [
     wording(/^became (follower|pre-candidate|candidate|leader) at term #$/),
     ([role, term = '']) => ({ kind: 'became', role: role as RaftRole, term }),
   ],
   [
-    wording(/^(?:elected leader|changed leader from \w+ to) ID at term #$/),
-    ([peer = '', term = '']) => ({ kind: 'follows', peer, term }),
+    wording(/^(?:elected leader|changed leader from ID to) ID at term #$/),
+    ([former, peer = '', term = '']) => ({ kind: 'follows', peer, term, ...(former && { former }) }),
   ],
   [wording(/^lost leader ID at term #$/), ([peer = '', term = '']) => ({ kind: 'lost', peer, term })],
   [
-    wording(/^\[term: #\] received a MsgAppResp message with higher term from ID /),
-    ([term = '', peer = '']) => ({ kind: 'forced', term, peer }),
+    wording(/^\[term: #\] received a MsgAppResp message with higher term from ID \[term: #\]/),
+    ([term = '', peer = '', peerTerm = '']) => ({ kind: 'forced', term, peer, peerTerm }),
   ],
   [/^stepped down to follower since quorum is not active$/, () => ({ kind: 'steps-down' })],
   [
@@ -60,6 +60,12 @@ const PATTERNS: readonly (readonly [RegExp, (groups: Groups, own: string) => Raf
   [/^switched to configuration voters=\(([\w ]*)\)(?: learners=\(([\w ]*)\))?/, membershipOf],
   [/^\[commit: \d+\] restored snapshot /, () => ({ kind: 'restores-snapshot' })],
 ];
+
+/** The member that wrote a line of Raft, whatever the line says. A short number may be anything, so it does not count. */
+export function writerIn(message: string): string | null {
+  const [, own = ''] = OWN.exec(message) ?? [];
+  return own.length >= 12 ? own : null;
+}
 
 /** Null for lines that say nothing about Raft, which most do not. */
 export function raftEvent(message: string): RaftEvent | null {

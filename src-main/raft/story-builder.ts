@@ -62,6 +62,11 @@ export class StoryBuilder {
     if (!this.story.parts.some(({ evidence }) => evidence === moment.index)) this.tell(moment, fact);
   }
 
+  /** Adds the first sentence, whose line Raft writes a little late. It is no cause, because it does not show when the fault was. */
+  opens({ node, index }: Evidence, fact: Fact): void {
+    if (!this.has(fact.kind)) this.story.parts.unshift({ at: this.story.from, node, evidence: index, fact });
+  }
+
   /** Inserts a sentence in time order, unless the story has one like it. */
   tell({ at, node, index }: Evidence, fact: Fact): void {
     if (!this.#isNews(node, fact)) return;
@@ -117,7 +122,7 @@ export class StoryBuilder {
     this.story.leader = leader;
   }
 
-  /** A node can leave and return more than once. Every other fact appears once for each node. */
+  /** A node can leave and return more than once. Every other fact appears once for each node, or for each peer that is out of reach. */
   #isNews(node: string, fact: Fact): boolean {
     const track = trackOf(fact);
     if (track) {
@@ -126,7 +131,10 @@ export class StoryBuilder {
       return last?.kind !== fact.kind || (isPause(last) && !isPause(fact));
     }
     const alike = this.story.parts.filter((part) => part.fact.kind === fact.kind);
-    return alike.length < (MAX_PER_KIND[fact.kind] ?? MAX_LANES) && alike.every((part) => part.node !== node);
+    const subjectOf = (part: Pick<StoryPart, 'node' | 'fact'>) =>
+      part.fact.kind === 'cannot-connect' ? part.fact.peer : part.node;
+    const isTold = alike.some((part) => subjectOf(part) === subjectOf({ node, fact }));
+    return !isTold && alike.length < (MAX_PER_KIND[fact.kind] ?? MAX_LANES);
   }
 
   #movesOf(node: string, track: Track): readonly StoryPart[] {

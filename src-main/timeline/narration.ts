@@ -2,14 +2,16 @@ import type { Moment } from '@shared/contract/moments';
 import type { Story } from '@shared/contract/stories';
 import { cooldownMs } from '../base/scheduling/backoff';
 import { eachInSlices } from '../base/scheduling/slices';
-import { Narrator } from '../raft/narrator';
+import type { Narrator } from '../raft/narrator';
 
 /** Up to this many moments are retold without a break. A full timeline of 50,000 took 200 to 500 ms. */
 const MAX_AT_ONCE = 2000;
 
+export type CreateNarrator = () => Pick<Narrator, 'hear' | 'stories'>;
+
 /** The stories of a timeline. A narrator needs its moments in order, so a late moment rebuilds all stories. */
 export class Narration {
-  #narrator = new Narrator();
+  #narrator: ReturnType<CreateNarrator>;
   /** How often the past has changed, and how many of those changes the narrator knows. */
   #changes = 0;
   #knownChanges = 0;
@@ -20,7 +22,10 @@ export class Narration {
   constructor(
     private readonly moments: () => readonly Moment[],
     private readonly retold: () => void,
-  ) {}
+    private readonly createNarrator: CreateNarrator,
+  ) {
+    this.#narrator = createNarrator();
+  }
 
   /** Takes a moment that comes after all others. */
   append(moment: Moment): void {
@@ -35,7 +40,7 @@ export class Narration {
   /** The stories of all moments. Blocks until they are told, so it is not for callers that ask again and again. */
   get all(): readonly Story[] {
     if (this.#isOutdated) {
-      [this.#narrator, this.#knownChanges] = [new Narrator(), this.#changes];
+      [this.#narrator, this.#knownChanges] = [this.createNarrator(), this.#changes];
       for (const moment of this.moments()) this.#narrator.hear(moment);
     }
     return this.#narrator.stories;
@@ -59,7 +64,7 @@ export class Narration {
   }
 
   async #retell(): Promise<void> {
-    const [narrator, changes, startedAt] = [new Narrator(), this.#changes, performance.now()];
+    const [narrator, changes, startedAt] = [this.createNarrator(), this.#changes, performance.now()];
     const heard = [...this.moments()];
     await eachInSlices(undefined, heard, (moment) => narrator.hear(moment));
     setTimeout(() => this.#rested(), cooldownMs(performance.now() - startedAt)).unref();

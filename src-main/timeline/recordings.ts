@@ -14,6 +14,8 @@ import { type Held, RefCounted } from '../base/ref-counted';
 import { orCancelled } from '../etcd/signals';
 import { Entry } from '../logs/entry';
 import type { LineSource } from '../logs/view';
+import { firstLeaderIn } from '../raft/first-leader';
+import { LogNarrator } from '../raft/log-narrator';
 import { postMortem } from './files/post-mortem';
 import {
   type Content,
@@ -148,7 +150,10 @@ function entriesOf(log: LineSource): readonly Entry[] {
 
 async function runOf(path: string, signal: AbortSignal): Promise<Run> {
   const { head, moments, samples, outages, lines } = await readRecording(path, signal);
-  const timeline = new Timeline(head.to);
+  const timeline =
+    head.origin.kind === 'logs'
+      ? new Timeline(head.to, () => new LogNarrator(firstLeaderIn(moments)))
+      : new Timeline(head.to);
   await eachInSlices(signal, moments, (moment) => timeline.add(moment));
   timeline.addClients({ samples, outages });
   const entry = (seq: number) => {

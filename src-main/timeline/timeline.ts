@@ -5,10 +5,11 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { clockRollback } from '../base/scheduling/clock-rollback';
 import { withName } from '../raft/log-reader';
+import { Narrator } from '../raft/narrator';
 import { Clients, earlier } from './clients';
 import { countUpTo, insert } from './in-order';
 import { Lane } from './lane';
-import { Narration } from './narration';
+import { type CreateNarrator, Narration } from './narration';
 
 /** Moments that a live timeline keeps. An election of three nodes has about 25. */
 const CAPACITY = 50_000;
@@ -34,14 +35,16 @@ export class Timeline {
   #moments: Moment[] = [];
   /** How far the moments were moved back with the clock. */
   #setBack = clockRollback.look();
-  readonly #narration = new Narration(
-    () => this.#moments,
-    () => this.#changed(),
-  );
+  readonly #narration: Narration;
 
   /** `end` is when a recording ends; a live timeline has none. */
-  constructor(end: number | null = null) {
+  constructor(end: number | null = null, createNarrator: CreateNarrator = () => new Narrator()) {
     this.#end = end;
+    this.#narration = new Narration(
+      () => this.#moments,
+      () => this.#changed(),
+      createNarrator,
+    );
   }
 
   get end(): number {

@@ -42,7 +42,7 @@ export const ballot = v.picklist(['pre-vote', 'vote']);
 export type Ballot = v.InferOutput<typeof ballot>;
 
 /** Why a node refuses its vote. `unsaid`: its log does not show why. */
-export const refusal = v.picklist(['hears-leader', 'older-log', 'has-voted', 'unsaid']);
+export const refusal = v.picklist(['leads', 'hears-leader', 'older-log', 'has-voted', 'unsaid']);
 export type Refusal = v.InferOutput<typeof refusal>;
 
 export const ending = v.picklist(['killed', 'stopped', 'crashed', 'exited']);
@@ -50,10 +50,11 @@ export const ending = v.picklist(['killed', 'stopped', 'crashed', 'exited']);
 /** What a node's log says about Raft. `peer` is always the other node that it concerns. */
 const raftHappening = v.variant('kind', [
   v.object({ kind: v.literal('became'), role: raftRole, term }),
-  v.object({ kind: v.literal('follows'), peer: node, term }),
+  /** `former`: the leader that it followed until then, if it was never without one. */
+  v.object({ kind: v.literal('follows'), peer: node, term, former: v.optional(node) }),
   v.object({ kind: v.literal('lost'), peer: node, term }),
   /** It led and steps down, because the peer answers in a higher term: that one was away and stood for election alone. */
-  v.object({ kind: v.literal('forced'), peer: node, term }),
+  v.object({ kind: v.literal('forced'), peer: node, term, peerTerm: v.optional(term) }),
   /** It led and steps down by itself, because it does not hear from a majority. */
   v.object({ kind: v.literal('steps-down') }),
   v.object({ kind: v.literal('asks'), ballot, peer: node, term }),
@@ -73,6 +74,8 @@ const happening = v.variant('kind', [
   v.object({ kind: v.literal('sends-snapshot'), peer: node }),
   /** Its connection to the peer broke: the only trace of a crash in logs from elsewhere. */
   v.object({ kind: v.literal('disconnects'), peer: node }),
+  /** It stands for election and cannot connect to the peer. `isRefused`: nothing listens on the peer's port. */
+  v.object({ kind: v.literal('cannot-connect'), peer: node, isRefused: v.boolean() }),
   /** Its process starts. `quietSince`: the last line that it logged before; null when there is none. */
   v.object({ kind: v.literal('starts'), quietSince: v.nullable(micros) }),
   /** Its process is shutting down on request. */

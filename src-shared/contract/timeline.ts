@@ -78,11 +78,16 @@ export const recordingHead = v.object({
   origin: v.variant('kind', [
     v.object({ kind: v.literal('local') }),
     v.object({ kind: v.literal('remote') }),
-    /** `skipped`: lines that are not etcd's JSON, or of no known node. `clusters`: how many cluster IDs they name. */
     v.object({
       kind: v.literal('logs'),
       clocks: v.pipe(v.array(clock), v.maxLength(MAX_LANES)),
+      /** Lines that are not etcd's, or of no known node. */
       skipped: count,
+      /** Lines whose end is missing, as after a pager. */
+      cut: v.optional(count, 0),
+      /** Whether Raft's lines have no fraction of a second, as in the plain text of etcd 3.4. */
+      hasWholeSeconds: v.optional(v.boolean(), false),
+      /** How many cluster IDs the logs name. */
       clusters: count,
     }),
   ]),
@@ -143,7 +148,7 @@ export const timeline = {
         }),
       )
       .output(v.void()),
-    /** Makes a recording of the files that were uploaded: one recording, or logs of etcd. IMPORT_REFUSED, RECORDING_DAMAGED, FILE_NEWER. */
+    /** Makes a recording of the files that were uploaded: one recording, or logs of etcd. IMPORT_REFUSED, NOT_TEXT, RECORDING_DAMAGED, FILE_NEWER. */
     import: procedure.input(ofId).output(recording),
     remove: procedure.input(ofId).output(v.void()),
   },

@@ -15,6 +15,10 @@ export default {
     again: '{leader} leads again',
     anew: '{leader} leads with different data',
     vacant: 'The leader is gone',
+    deposed: '{peer} made {about} give way',
+    steppedDown: '{about} lost its quorum',
+    leaderless: '{about} has no leader',
+    leaderBack: '{about} was without a leader',
     silent: '{about} stopped answering Quorate',
     otherCluster: 'This is another cluster',
     noQuorum: 'The cluster has no quorum',
@@ -40,12 +44,15 @@ export default {
     'hands-over': '{node} handed the leadership over to {peer}.',
     'steps-down': '{node} stepped down by itself{after}, because it no longer heard from a quorum.',
     toppled: '{peer} had a higher term, which forced {node} (leader, term {term}) to step down.',
+    toppledIn: '{peer} came with term {peerTerm}, which forced {node} (leader, term {term}) to step down.',
+    lost: '{node} lost its leader, {peer}.',
     withPreVote: 'With pre-votes, a node that cannot win an election does not raise its term.',
     notices: {
       'pre-vote': '{node} heard no heartbeat and asked for pre-votes{after}.',
       vote: '{node} heard no heartbeat and called an election{after}.',
     },
     refuses: {
+      leads: '{node} refused {peer}, because it was the leader itself.',
       'hears-leader': '{node} refused {peer}: it had heard from the leader too recently.',
       'older-log': '{node} refused {peer}, whose log was older than its own.',
       'has-voted': '{node} refused {peer}: it had already voted in that term.',
@@ -54,6 +61,14 @@ export default {
     'no-quorum': 'The largest group had {together} of {voters} voters, but a quorum needs {needed}.',
     preVotesInVain: '{rounds} attempts to elect a leader failed.',
     votesInVain: '{rounds} elections had no winner, and raised the term to {raisedTo}.',
+    unanswered: {
+      'pre-vote':
+        '{node} got no answer. | {node} asked for pre-votes {n} times in {took}, and nobody answered.',
+      vote: '{node} got no answer. | {node} asked for votes {n} times in {took}, and nobody answered.',
+    },
+    connectionRefused: '{peer} refused connections from {node}.',
+    unreachable: '{node} could not connect to {peer}.',
+    'ends-leaderless': '{node} had no leader when its log ended.',
     returns: {
       starts: '{node} started again{after}.',
       resumes: '{node} was resumed{after}.',
@@ -63,8 +78,11 @@ export default {
       '{node} won a term that was already used. That happens when its data is replaced, such as by a restore or an undone recovery. Writes to the old data may be lost.',
     learner: '{node} is a learner, so it could neither vote nor win.',
     wins: '{node} stood for election in term {term}{after}, got {votes} of {voters} votes in {took}, and became the leader.',
+    winsUntimed:
+      '{node} stood for election in term {term}{after}, got {votes} of {voters} votes, and became the leader.',
+    voted: '{node} voted for {peer} in term {term}.',
     leads: '{node} was seen to lead in term {term}{after}. Its votes were not seen.',
-    follows: '{node} heard from {peer} and accepted it as the leader.',
+    follows: '{node} heard from {peer} and accepted it as the leader in term {term}.',
   },
   saw: {
     discovery: 'During the failover, consumers got {answered} answers, and {failed} requests failed.',

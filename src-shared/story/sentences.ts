@@ -21,7 +21,13 @@ export function titleIn({ t }: Wording, { kind, about, leader, to, parts }: Stor
   if (parts.some(({ fact }) => fact.kind === 'reused-term')) return t('story.title.anew', { leader });
   if (parts[0]?.fact.kind === 'other-cluster') return t('story.title.otherCluster');
   if (kind === 'cut-off') return t('story.title.cutOff', { about });
+  if (kind === 'leaderless')
+    return t(to === null ? 'story.title.leaderless' : 'story.title.leaderBack', { about });
   if (kind === 'no-quorum') return t(to === null ? 'story.title.noQuorum' : 'story.title.quorumBack');
+  const fall = parts.find(({ fact }) => fact.kind === 'toppled')?.fact;
+  if (leader === null && fall?.kind === 'toppled')
+    return t('story.title.deposed', { about, peer: fall.peer });
+  if (leader === null && parts[0]?.fact.kind === 'steps-down') return t('story.title.steppedDown', { about });
   // A leader that does not answer may still lead.
   const isSilence = parts[0]?.fact.kind === 'no-answer';
   if (leader === null) return t(isSilence ? 'story.title.silent' : 'story.title.vacant', { about });
@@ -43,7 +49,10 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
         fact.led === null ? {} : { node: t('story.leader', named) },
       );
     case 'toppled':
-      return inTurn([say('story.fact.toppled'), ...(fact.hasPreVote ? [] : [say('story.fact.withPreVote')])]);
+      return inTurn([
+        say(fact.peerTerm ? 'story.fact.toppledIn' : 'story.fact.toppled'),
+        ...(fact.hasPreVote ? [] : [say('story.fact.withPreVote')]),
+      ]);
     case 'notices':
       return say(`story.fact.notices.${fact.ballot}`);
     case 'refuses':
@@ -54,10 +63,19 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
       return say(fact.raisedTo === null ? 'story.fact.preVotesInVain' : 'story.fact.votesInVain', {
         rounds: formatNumber(fact.rounds),
       });
+    case 'unanswered': {
+      const figures = { n: formatNumber(fact.rounds), took: formatMicros(fact.took) };
+      return t(`story.fact.unanswered.${fact.ballot}`, { node, ...figures }, fact.rounds);
+    }
+    case 'cannot-connect':
+      return say(fact.isRefused ? 'story.fact.connectionRefused' : 'story.fact.unreachable');
     case 'returns':
       return say(`story.fact.returns.${fact.how}`);
     case 'wins':
-      return say('story.fact.wins', { took: formatMicros(fact.took) });
+      // A log in whole seconds does not show how long the votes took.
+      return say(fact.took % 1e6 === 0 ? 'story.fact.winsUntimed' : 'story.fact.wins', {
+        took: formatMicros(fact.took),
+      });
     case 'clients':
       return ofClients(wording, fact);
     case 'testimony':
@@ -70,6 +88,9 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
     case 'learner':
     case 'other-cluster':
     case 'reused-term':
+    case 'lost':
+    case 'ends-leaderless':
+    case 'voted':
     case 'leads':
     case 'follows':
       return say(`story.fact.${fact.kind}`);

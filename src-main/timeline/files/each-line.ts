@@ -16,7 +16,7 @@ export async function eachLine(
   chunks: Chunks,
   signal: AbortSignal | undefined,
   take: (text: string) => void,
-  tooLong: () => void = () => undefined,
+  tooLong: () => void,
 ): Promise<void> {
   const splitter = new LineSplitter(MAX_LINE_LENGTH);
   const yielder = new EventLoopYielder();

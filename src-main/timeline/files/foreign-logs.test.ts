@@ -20,9 +20,3 @@ it('the name with which a node starts is read once, however many members its fil
   });
   expect([writers, looks]).toEqual([['32'], 1]);
 });
-
-it('a file of nothing but other lines is refused after a million of them', () => {
-  const logs = new ForeignLogs();
-  for (let count = 0; count < 1_000_000; count++) logs.take(0, 'syslog', 'x');
-  expect(() => logs.take(0, 'syslog', 'x')).toThrow('IMPORT_REFUSED');
-});

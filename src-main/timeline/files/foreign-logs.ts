@@ -3,22 +3,22 @@ import { MAX_LANES } from '@shared/contract/timeline';
 import { LATEST, microsOf } from '@shared/micros';
 import { Failure } from '../../base/failure';
 import { fieldOf, type LogRecord } from '../../logs/record';
-import { memberIdIn, STARTING } from '../../raft/log-reader';
-import { raftEvent } from '../../raft/raft-event';
-import { foreignLine } from './foreign-line';
+import { memberIdIn, startedAs } from '../../raft/log-reader';
+import { raftEvent, writerIn } from '../../raft/raft-event';
+import { type ForeignRecord, foreignRecords } from './foreign-line';
+import { MAX_LINES } from './survey';
 
-/** Lines of one import, at most: all of them are in memory meanwhile. */
-const MAX_LINES = 300_000;
-/** Their fields together, at most. Each takes about 50 bytes, however short it is. */
+/** The fields of all lines together, at most. Each takes about 50 bytes, however short it is. */
 const MAX_FIELDS = 10 * MAX_LINES;
-/** Lines of other programs, at most. They are not kept, but each can take 10 µs. */
-const MAX_UNREAD = 1_000_000;
 
 /** The lines of one file with one prefix. */
 interface Stream {
   /** The best name that is known for it: etcd's own, else that of the prefix, else that of the file. */
   name: string;
   readonly memberIds: Set<string>;
+  /** Of its latest line. */
+  at: number;
+  isJson: boolean;
 }
 
 export interface ForeignLine {
@@ -28,37 +28,52 @@ export interface ForeignLine {
   readonly stream: Stream;
   /** Of the member that wrote the line, if the line names it. */
   readonly memberId: string | null;
+  /** Whether it is a line of Raft whose time has no fraction of a second. */
+  readonly isRounded: boolean;
 }
 
 /** Collects lines of logs from elsewhere, and finds out which node wrote each. */
 export class ForeignLogs {
   readonly lines: ForeignLine[] = [];
   readonly clusterIds = new Set<string>();
-  /** Lines that are not etcd's JSON. */
+  /** Lines that are not etcd's. */
   unread = 0;
+  /** Lines whose end is missing. */
+  cut = 0;
   #fields = 0;
   readonly #streams = new Map<string, Stream>();
   /** By member ID; null until the member has published its name. */
   readonly #published = new Map<string, string | null>();
 
+  /** `around` is a time near that of the logs, for lines without a year. Milliseconds since 1970. */
+  constructor(private readonly around = Date.now()) {}
+
   /** Throws IMPORT_REFUSED. */
   take(file: number, fileName: string, text: string): void {
-    const line = foreignLine(text);
-    const at = microsOf(line?.record.at ?? '');
-    if (!line || !(at > 0 && at < LATEST)) {
-      if (text.trim() !== '') this.unread++;
-      if (this.unread > MAX_UNREAD) throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
-      return;
-    }
-    const { source, record } = line;
+    const records = foreignRecords(text, this.around);
+    if (records.length === 0 && text.trim() !== '') this.unread++;
+    for (const record of records) this.#add(file, fileName, record);
+  }
+
+  #add(file: number, fileName: string, { source, record, form, isCut }: ForeignRecord): void {
     const key = `${file} ${source}`;
     const stream = this.#streams.get(key) ?? {
-      name: source || fileName.replace(/\.\w+$/, ''),
+      name: source || fileName.replace(/\.gz$/, '').replace(/\.log\b.*$|\.\w+$/, ''),
       memberIds: new Set(),
+      at: 0,
+      isJson: false,
     };
+    if (isCut) this.cut++;
+    const at = microsOf(record.at ?? '');
+    // Between lines of JSON, other output has only the journal's time, whose zone is not known.
+    if (!(at > 0 && at < LATEST) || (form === 'journal' && stream.isJson)) {
+      if (!isCut) this.unread++;
+      return;
+    }
     this.#streams.set(key, stream);
     stream.name = startedAs(record) ?? stream.name;
-    const memberId = raftEvent(record.message)?.own ?? memberIdIn(record, 'local-member-id');
+    const event = raftEvent(record.message);
+    const memberId = event?.own ?? memberIdIn(record, 'local-member-id') ?? writerIn(record.message);
     if (memberId !== null && memberId !== '0') {
       stream.memberIds.add(memberId);
       const [, name] = /^\{Name:(\S+) /.exec(fieldOf(record, 'local-member-attributes') ?? '') ?? [];
@@ -66,7 +81,18 @@ export class ForeignLogs {
     }
     const clusterId = memberIdIn(record, 'cluster-id');
     if (clusterId !== null && clusterId !== '0') this.clusterIds.add(clusterId);
-    this.lines.push({ at, file, record, stream, memberId });
+    const isRounded = form !== 'json' && at % 1e6 === 0;
+    // A line in whole seconds was not written before the line above it.
+    stream.at = isRounded && stream.at - at < 1e6 ? Math.max(at, stream.at) : at;
+    stream.isJson = form === 'json';
+    this.lines.push({
+      at: stream.at,
+      file,
+      record,
+      stream,
+      memberId,
+      isRounded: isRounded && event !== null,
+    });
     this.#fields += record.fields.length;
     if (this.lines.length > MAX_LINES || this.#fields > MAX_FIELDS)
       throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
@@ -102,8 +128,4 @@ export function writerOf(
   if (possible.length === 1) return possible[0] ?? null;
   const started = startedAs(record);
   return possible.find((name) => name === started) ?? null;
-}
-
-function startedAs(record: LogRecord): string | null {
-  return STARTING.test(record.message) ? fieldOf(record, 'name') : null;
 }

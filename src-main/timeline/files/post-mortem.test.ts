@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { isoOf } from '@shared/micros';
 import { expect, it } from 'vitest';
 import { momentsOf, wins } from '../../raft/moments.fixture';
@@ -28,6 +29,9 @@ it.each<[tool: string, wrap: typeof bare, leaders: readonly string[]]>([
   ['docker compose', (node, json) => `\x1b[36metcd-${node}-1  | \x1b[0m${json}`, ['etcd-a-1', 'etcd-b-1']],
   ['Docker’s files', (_, json) => JSON.stringify({ log: `${json}\n`, stream: 'stderr' }), ['a', 'b']],
   ['kubectl', (node, json) => `[pod/etcd-${node}/etcd] 2026-12-24T10:00:00.1Z ${json}`, ['etcd-a', 'etcd-b']],
+  ['talosctl', (node, json) => `10.0.0.${parseInt(node, 16)}: ${json}`, ['10.0.0.10', '10.0.0.11']],
+  ['grep', (node, json) => `etcd-${node}:7:${json}`, ['etcd-a', 'etcd-b']],
+  ['grep -n on one file', (_, json) => `7:${json}`, ['a', 'b']],
 ])('one mixed file is sorted by node, as %s writes it', async (_tool, wrap, leaders) => {
   const found = await postMortem([fileOf(`-- Boot 4f2a --\n${logOf(wrap)}`)]);
   expect(found.moments.filter(({ line }) => line?.includes('became leader')).map(({ node }) => node)).toEqual(
@@ -47,6 +51,37 @@ it('clocks are corrected over third nodes, with an error that grows on the way',
   expect(found.moments).toEqual((await postMortem([fileOf(logOf(bare))])).moments);
 });
 
+const eventsIn = async (bytes: Buffer) => (await postMortem([{ name: 'etcd.log', chunks: [bytes] }])).moments;
+const journal = logOf((node, json) => `Dec 24 10:00:00 höst-${node} etcd[812]: ${json}`);
+const utf16 = Buffer.from(`\ufeff${journal}`, 'utf16le');
+
+it.each([
+  ['is gzipped', gzipSync(journal)],
+  ['is UTF-16', utf16],
+  ['is gzipped UTF-16', gzipSync(utf16)],
+  ['has lost its line ends', Buffer.from(journal.replaceAll('\r\n', ' '))],
+])('a log that %s has the same events', async (_what, bytes) => {
+  expect(await eventsIn(bytes)).toEqual(await eventsIn(Buffer.from(journal)));
+});
+
+it('records that follow each other on one line are all read', async () => {
+  const log = logOf(bare);
+  expect(await eventsIn(Buffer.from(log.replaceAll('\r\n', '')))).toEqual(await eventsIn(Buffer.from(log)));
+});
+
+it.each([
+  ['half an archive', gzipSync(journal).subarray(0, 100), { data: { why: 'gzip' } }],
+  ['Latin-1', Buffer.from(journal, 'latin1'), { code: 'NOT_TEXT', data: { path: 'etcd.log' } }],
+])('%s is refused with its cause', async (_what, bytes, failure) => {
+  await expect(eventsIn(bytes)).rejects.toMatchObject(failure);
+});
+
+it('lines that a pager has cut are counted as such', async () => {
+  const log = logOf((node, json) => (node === 'c' ? `${json.slice(0, 70)}>` : json));
+  const cut = moments.filter(({ node }) => node === 'c').length;
+  expect((await postMortem([fileOf(log)])).head.origin).toMatchObject({ cut });
+});
+
 it('a file that is given twice counts once', async () => {
   const file = fileOf(logOf(bare));
   expect((await postMortem([file, file])).lines).toHaveLength(moments.length);
@@ -60,7 +95,8 @@ it.each(['3.4', '3.5', '3.6', '3.7'])('a recorded log of etcd %s has its electio
 
 const line = (msg: string) => `{"ts":"2026-12-24T10:00:00Z","msg":"${msg}"}\n`;
 it.each([
-  ['no-json', '2021-01-01 10:00:00.000000 I | raft: a became leader at term 2'],
+  ['no-json', 'Dec 24 10:00:00 host-a sshd[7]: Accepted publickey'],
+  ['cut', line('a became leader at term 2').replace(/ 2"}/, '>')],
   ['no-raft', line('compacted')],
   [
     'too-many-nodes',

@@ -2,33 +2,40 @@ import type { Moment } from '@shared/contract/moments';
 import type { LogLine } from '@shared/contract/timeline';
 import { Failure } from '../../base/failure';
 import { eachInSlices, sortedInSlices } from '../../base/scheduling/slices';
+import { type FirstLeader, firstLeaderIn } from '../../raft/first-leader';
 import { LogReader, withName } from '../../raft/log-reader';
 import { estimateClocks } from './clocks';
-import { eachLine } from './each-line';
 import { type ForeignLine, ForeignLogs, writerOf } from './foreign-logs';
+import { eachLogLine } from './log-text';
 import { type Content, lineOf } from './recording-file';
+import { survey } from './survey';
 import type { UploadedFile } from './upload';
+import { inCausalOrder } from './whole-seconds';
 
 /** A line, and the node that wrote it. */
-interface Written extends Pick<ForeignLine, 'at' | 'record'> {
+interface Written extends Pick<ForeignLine, 'at' | 'record' | 'isRounded'> {
   readonly node: string;
 }
 
 const byTime = (one: { readonly at: number }, other: { readonly at: number }) => one.at - other.at;
 
 /**
- * Makes a recording of the JSON logs of a cluster elsewhere (etcd 3.4 to 3.7), in several files or in one, and corrects clocks that
- * differ. Works in slices. Throws IMPORT_REFUSED, and as `signal` does.
+ * Makes a recording of the logs of a cluster elsewhere (etcd 3.3 to 3.7), in several files or in one, and corrects clocks that
+ * differ. Works in slices. Throws IMPORT_REFUSED, NOT_TEXT, and as `signal` does.
  */
 export async function postMortem(files: readonly UploadedFile[], signal?: AbortSignal): Promise<Content> {
-  const logs = new ForeignLogs();
-  for (const [file, { name, chunks }] of files.entries())
-    await eachLine(chunks, signal, (text) => logs.take(file, name, text));
-  if (logs.lines.length === 0) throw new Failure('IMPORT_REFUSED', { why: 'no-json' });
+  const logs = new ForeignLogs(await survey(files, signal));
+  for (const [index, file] of files.entries())
+    await eachLogLine(file, signal, (text) => logs.take(index, file.name, text));
+  const refusal = (why: 'no-json' | 'no-raft') =>
+    new Failure('IMPORT_REFUSED', { why: logs.cut > 0 ? 'cut' : why });
+  if (logs.lines.length === 0) throw refusal('no-json');
   const names = logs.names();
   const nodes = [...new Set(names.values())].sort();
   const { written, nameless } = await attribute(logs.lines, names, signal);
-  const clocks = await estimateClocks(nodes, await momentsOf(written, names, signal), signal);
+  const hasWholeSeconds = written.some(({ isRounded }) => isRounded);
+  const uncorrected = await momentsOf(written, names, null, signal);
+  const clocks = await estimateClocks(nodes, uncorrected, hasWholeSeconds, signal);
   const shifts = new Map(
     clocks.map(({ node, ahead, isCorrected }) => [node, isCorrected ? (ahead ?? 0) : 0]),
   );
@@ -36,15 +43,18 @@ export async function postMortem(files: readonly UploadedFile[], signal?: AbortS
     ...line,
     at: Math.max(0, line.at - (shifts.get(line.node) ?? 0)),
   }));
-  const corrected = await sortedInSlices(signal, shifted, byTime);
-  const moments = await momentsOf(corrected, names, signal);
-  if (moments.every(({ line }) => line === null)) throw new Failure('IMPORT_REFUSED', { why: 'no-raft' });
+  const sorted = await sortedInSlices(signal, shifted, byTime);
+  const corrected = hasWholeSeconds ? await inCausalOrder(sorted, signal) : sorted;
+  const moments = await momentsOf(corrected, names, firstLeaderIn(uncorrected), signal);
+  if (moments.every(({ line }) => line === null)) throw refusal('no-raft');
   const lines: LogLine[] = [];
   await eachInSlices(signal, corrected, ({ record, node, at }) => lines.push(lineOf(record, node, at)));
   const origin = {
     kind: 'logs',
     clocks,
     skipped: logs.unread + nameless,
+    cut: logs.cut,
+    hasWholeSeconds,
     clusters: logs.clusterIds.size,
   } as const;
   const head = {
@@ -70,7 +80,7 @@ async function attribute(
     if (node === null) found.nameless++;
     else if (before?.at !== line.at || before.file === line.file) {
       latest.set(node, line);
-      found.written.push({ at: line.at, record: line.record, node });
+      found.written.push({ at: line.at, record: line.record, isRounded: line.isRounded, node });
     }
   });
   return found;
@@ -79,9 +89,11 @@ async function attribute(
 async function momentsOf(
   lines: readonly Written[],
   names: ReadonlyMap<string, string>,
+  first: FirstLeader | null,
   signal?: AbortSignal,
 ): Promise<readonly Moment[]> {
-  const readers = new Map([...names.values()].map((node) => [node, new LogReader(node)]));
+  const roleOf = (node: string) => first && (first.node === node ? 'leader' : 'follower');
+  const readers = new Map([...names.values()].map((node) => [node, new LogReader(node, roleOf(node))]));
   /** The last sign of each node: a line of its own, or the end of a connection to it, since a quiet node writes nothing. */
   const signs = new Map<string, { readonly at: number; readonly isOwn: boolean }>();
   const disconnected = new Map<string, number>();

@@ -32,6 +32,15 @@ it('a file of the first format is read', async () => {
   });
 });
 
+it.each([1, 2, 3])('a recording of logs in format %d is read', async (version) => {
+  const head = withClock(5).replace('"version":1', `"version":${version}`);
+  const forced = moment(2).replace('"pauses"', '"forced","peer":"n2","term":"4"');
+  expect(await parse(head, forced, END)).toMatchObject({
+    head: { origin: { clusters: 1, cut: 0, hasWholeSeconds: false } },
+    moments: [{ what: { kind: 'forced', peer: 'n2', term: '4' } }],
+  });
+});
+
 it.each([
   ['is cut short', [HEAD, moment(2)], 2],
   ['goes back in time', [HEAD, moment(2), moment(1), END], 3],

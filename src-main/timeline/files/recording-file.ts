@@ -30,8 +30,12 @@ export interface Content extends ClientNews {
   readonly lines: readonly LogLine[];
 }
 
-/** Format 2 adds the moments of playgrounds, and format 3 `takes-over`, `removed` and `other-cluster`. */
+/**
+ * Format 2 adds the moments of playgrounds, and format 3 `takes-over`, `removed` and `other-cluster`. Format 4 adds
+ * `cannot-connect`, the refusal `leads`, and optional fields.
+ */
 const format = FileFormat.first(recordingHead)
+  .next(recordingHead, (head) => head)
   .next(recordingHead, (head) => head)
   .next(recordingHead, (head) => head);
 const schemas = { moments: moment, samples: clientSample, outages: period, lines: logLine };

@@ -1,6 +1,7 @@
 import type { Happening } from '@shared/contract/moments';
 import type { Fact } from '@shared/contract/stories';
 import { expect, it } from 'vitest';
+import { originText } from './replay/origin';
 import { sentenceOf } from './story/sentences';
 import { wordsOf } from './words';
 
@@ -12,12 +13,30 @@ it.each<[text: string, what: Happening]>([
     'refuses n2: it heard from the leader just now',
     { kind: 'votes', ballot: 'pre-vote', peer: 'n2', term: '2', refusal: 'hears-leader' },
   ],
+  [
+    'refuses n2: it is the leader itself',
+    { kind: 'votes', ballot: 'vote', peer: 'n2', term: '2', refusal: 'leads' },
+  ],
+  [
+    'cannot connect to n2: the connection is refused',
+    { kind: 'cannot-connect', peer: 'n2', isRefused: true },
+  ],
   ['no longer leads', { kind: 'lost', peer: 'n1', term: '3' }],
   ['reaches 2 of 4 other nodes', { kind: 'reaches', others: 2, of: 4, isCutOff: false }],
   ['is at least 1,200 entries behind', { kind: 'lags', entries: 1200 }],
   ['is killed', { kind: 'ends', how: 'killed' }],
 ])('a node %s', (text, what) => {
   expect(wordsOf({ node: 'n1', what, line: null })).toBe(text);
+});
+
+it('a recording of logs says that lines were cut off, and that its times are rough', () => {
+  const counts = { skipped: 0, cut: 17, clusters: 1 };
+  const recording = { id: '', path: '', recording: '', from: 0, to: 1 };
+  const text = originText({
+    ...recording,
+    origin: { kind: 'logs', clocks: [], hasWholeSeconds: true, ...counts },
+  });
+  expect(text).toMatch(/^17 lines are cut off.*journalctl --no-pager.*whole seconds/);
 });
 
 it('only a log line proves an election; a status just shows who leads', () => {

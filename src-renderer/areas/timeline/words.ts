@@ -24,6 +24,8 @@ export function wordsOf({ node, what, line }: Pick<Moment, 'node' | 'what' | 'li
     case 'hears':
       if (what.peer === node) return say(`timeline.what.own.${what.ballot}`);
       return say(what.granted ? `timeline.what.gets.${what.ballot}` : `timeline.what.refused.${what.ballot}`);
+    case 'cannot-connect':
+      return say(what.isRefused ? 'timeline.what.connectionRefused' : 'timeline.what.unreachable');
     case 'joins':
       return say(`timeline.what.joins.${what.as}`);
     case 'reaches':

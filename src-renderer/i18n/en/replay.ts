@@ -7,7 +7,7 @@ export default {
   savedText: 'You can play it under Replay.',
   empty: 'Replay a failover',
   emptyText:
-    'Drop the logs of any etcd cluster here to see its elections: plain, or from journalctl, docker compose or kubectl. To record a run of your own, press “Save recording” in the Timeline.',
+    'Drop the logs of any etcd cluster here to see its elections: plain or gzipped, or from journalctl, docker compose or kubectl. To record a run of your own, press “Save recording” in the Timeline.',
   open: 'Open logs or a recording…',
   loading: 'Loading the files: {percent} %',
   reading: 'Reading the files…',
@@ -30,7 +30,9 @@ export default {
   ofRemote: 'Recorded from the members’ status, which shows no votes.',
   clusters: 'These logs name {n} different clusters, so the stories may mix them up.',
   skipped:
-    '1 line was left out: it is not etcd’s JSON, or does not show its node. | {n} lines were left out: they are not etcd’s JSON, or do not show their node.',
+    '1 line was left out: it is not etcd’s, or does not show its node. | {n} lines were left out: they are not etcd’s, or do not show their node.',
+  cut: '1 line is cut off, so an event may be missing. Export logs without a pager, for example with journalctl --no-pager. | {n} lines are cut off, so events may be missing. Export logs without a pager, for example with journalctl --no-pager.',
+  wholeSeconds: 'These logs give Raft’s times in whole seconds, so durations can be off by a second.',
   clock: {
     base: 'Times follow the clock of {node}.',
     agrees: 'The clock of {node} agrees within {time}.',

@@ -79,6 +79,7 @@ export default {
     },
     votes: { 'pre-vote': 'would vote for {peer}', vote: 'votes for {peer} in term {term}' },
     refuses: {
+      leads: 'refuses {peer}: it is the leader itself',
       'hears-leader': 'refuses {peer}: it heard from the leader just now',
       'older-log': 'refuses {peer}, whose log is older',
       'has-voted': 'refuses {peer}: it has already voted in term {term}',
@@ -94,6 +95,8 @@ export default {
     'sends-snapshot': 'sends a snapshot to {peer}',
     'restores-snapshot': 'catches up from a snapshot',
     disconnects: 'loses its connection to {peer}',
+    connectionRefused: 'cannot connect to {peer}: the connection is refused',
+    unreachable: 'cannot connect to {peer}',
     unseen: {
       'log-ends': 'is last seen in the logs',
       'no-answer': 'does not answer',

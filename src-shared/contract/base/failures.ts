@@ -94,6 +94,8 @@ const single = {
     why: v.picklist([
       'no-json',
       'no-raft',
+      'cut',
+      'gzip',
       'too-large',
       'too-many-nodes',
       'unreadable',

@@ -86,7 +86,7 @@ describe('the timeline in the dock', () => {
     const { page } = app;
     const picker = page.locator('input[type=file]');
     await picker.setInputFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('hello') });
-    await page.getByText('These files have no line of etcd’s JSON log.').waitFor();
+    await page.getByText('These files have no line of etcd’s log.').waitFor();
     await picker.setInputFiles(
       nodesIn(home).map(({ log }) => ({
         name: 'etcd.log',

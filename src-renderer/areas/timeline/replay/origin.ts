@@ -9,9 +9,13 @@ export function originText({ origin }: Recording): string {
   const {
     clocks: [base, ...others],
     skipped,
+    cut,
+    hasWholeSeconds,
     clusters,
   } = origin;
   return inTurn([
+    ...(cut > 0 ? [t('replay.cut', { n: formatNumber(cut) }, cut)] : []),
+    ...(hasWholeSeconds ? [t('replay.wholeSeconds')] : []),
     ...(clusters > 1 ? [t('replay.clusters', { n: clusters })] : []),
     ...(base ? [t('replay.clock.base', base)] : []),
     ...others.map(clockText),
