@@ -18,7 +18,8 @@ export function firstLeaderIn(moments: readonly Moment[]): FirstLeader | null {
     if (what.kind === 'follows' && what.former)
       return { node: what.former, term: termBefore(moments, node, what.term) };
     // A node that asked for pre-votes in its leader's term had only lost contact.
-    if (what.kind === 'follows') return asked.get(node) === what.term ? { node: what.peer, term: what.term } : null;
+    if (what.kind === 'follows')
+      return asked.get(node) === what.term ? { node: what.peer, term: what.term } : null;
     if (what.kind === 'became' && what.role === 'pre-candidate') asked.set(node, what.term);
     if (what.kind === 'became' && what.role === 'leader') return null;
   }

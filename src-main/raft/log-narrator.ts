@@ -39,6 +39,7 @@ export class LogNarrator {
     this.#remember(moment);
     if (what.kind === 'forced') this.#tellRefusal(node, what.peer);
     if (what.kind === 'follows') this.#tellVote(moment, what);
+    if (what.kind === 'follows' && what.former) this.#tellLoss(moment, moment);
     if (!this.#spells.has(node) && (what.kind === 'lost' || isCandidacy(moment)))
       this.#spells.set(node, new LeaderlessSpell(moment));
     const spell = this.#spells.get(node);
@@ -48,7 +49,7 @@ export class LogNarrator {
     if (!spell || (leader === null && !['starts', 'stops', 'unseen'].includes(what.kind))) return;
     this.#spells.delete(node);
     this.#tellSpell(spell, moment, leader);
-    if (leader !== null) this.#tellLoss(spell, moment);
+    if (leader !== null && spell.lost) this.#tellLoss(spell.lost, moment);
   }
 
   #remember(moment: Evidence): void {
@@ -92,12 +93,22 @@ export class LogNarrator {
     builder.tell(moment, { kind: 'follows', peer, term });
   }
 
-  /** Names the old leader in the story of an election that has no other word of it. */
-  #tellLoss({ lost }: LeaderlessSpell, end: Evidence): void {
+  /** Names the old leader in the story of an election that has no other word of it. `lost` is a node's line about that. */
+  #tellLoss(lost: Evidence, end: Evidence): void {
     const builder = this.#narrator.latest;
-    if (builder?.story.to !== end.at || lost?.what.kind !== 'lost' || lost.what.peer === lost.node) return;
-    if (lost.what.peer === builder.story.about && !hasFall(builder) && !builder.has('disconnects'))
-      builder.opens(lost, { kind: 'lost', peer: lost.what.peer });
+    const { what } = lost;
+    const peer = what.kind === 'follows' ? what.former : what.kind === 'lost' && what.peer;
+    if (builder?.story.to !== end.at || peer !== builder.story.about) return;
+    if (!hasFall(builder) && !builder.has('disconnects')) builder.opens(lost, { kind: 'lost', peer });
+  }
+
+  /** etcd may take half a minute to log that it cannot connect. Until then, only the broken connection shows it. */
+  #tellBroken(builder: StoryBuilder, { first, voters, unreachable }: LeaderlessSpell): void {
+    for (const peer of voters) {
+      const broken = this.#latest.get(keyOf('disconnects', first.node, peer));
+      if (broken && !unreachable.has(peer) && first.at - broken.at < RECENT)
+        builder.tell(broken, { kind: 'disconnects', peer, term: null });
+    }
   }
 
   /** `leader` is the one that the node has at the spell's end. */
@@ -112,6 +123,7 @@ export class LogNarrator {
     const builder = shared ?? this.#begin(spell);
     if (hasFailed) {
       this.#tellStart(builder, spell);
+      this.#tellBroken(builder, spell);
       tellAttempts(builder, spell, leader !== null);
     }
     if (endsLeaderless) builder.tell(end, { kind: 'ends-leaderless' });

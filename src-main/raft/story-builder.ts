@@ -132,7 +132,7 @@ export class StoryBuilder {
     }
     const alike = this.story.parts.filter((part) => part.fact.kind === fact.kind);
     const subjectOf = (part: Pick<StoryPart, 'node' | 'fact'>) =>
-      part.fact.kind === 'cannot-connect' ? part.fact.peer : part.node;
+      part.fact.kind === 'cannot-connect' || part.fact.kind === 'disconnects' ? part.fact.peer : part.node;
     const isTold = alike.some((part) => subjectOf(part) === subjectOf({ node, fact }));
     return !isTold && alike.length < (MAX_PER_KIND[fact.kind] ?? MAX_LANES);
   }

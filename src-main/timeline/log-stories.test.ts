@@ -92,6 +92,7 @@ it.each([
   ['3.4-quorum', 'The cluster has no quorum', 'n2 asked for votes 6 times in 8 s, and nobody answered.'],
   ['3.4-quorum-back', 'The cluster lost its quorum and got it back', 'got 2 of 3 votes'],
   ['3.6-alone', 'n2 lost its quorum', 'n2 stepped down by itself'],
+  ['3.7-quorum', 'n1 has no leader', 'n1 lost its connection to bf01.'],
   // The frozen leader answers the request for its vote late, which must not count as a wrong clock.
   ['3.6-pause', 'n2 took over from n1', 'n2 lost its leader, n1.'],
 ])('the logs in %s tell: %s', async (folder, title, sentence) => {
@@ -114,6 +115,14 @@ it('a leader refuses because it leads, and gives way to a higher term', async ()
       expect.stringContaining('c came with term 9, which forced a (leader, term 7) to step down.'),
       'a had no leader when its log ended.',
     ],
+  ]);
+});
+
+it('a frozen leader tells that it gave way', async () => {
+  const [story] = await storiesOf(logOf([[0, 'raft.node: a changed leader from a to b at term 2']]));
+  expect(story?.slice(0, 2)).toEqual([
+    'b took over from a',
+    'a was the leader until it heard of a higher term.',
   ]);
 });
 

@@ -13,7 +13,8 @@ const after = v.nullable(duration);
 const fact = v.variant('kind', [
   /** `led` is the term in which it led; null for a follower. */
   v.object({ kind: v.literal('leaves'), how: absence, led: v.nullable(term) }),
-  v.object({ kind: v.literal('disconnects'), peer: node, term }),
+  /** `term` is the one in which the peer led; null for a follower. */
+  v.object({ kind: v.literal('disconnects'), peer: node, term: v.nullable(term) }),
   v.object({ kind: v.literal('no-answer'), term }),
   /** A remote leader answers that nobody leads. */
   v.object({ kind: v.literal('no-leader'), term }),
@@ -26,7 +27,7 @@ const fact = v.variant('kind', [
     peerTerm: v.optional(term),
     hasPreVote: v.boolean(),
   }),
-  /** It no longer follows the peer, and no log shows why. */
+  /** It no longer follows the peer, and no log shows why. A leader names itself. */
   v.object({ kind: v.literal('lost'), peer: node }),
   v.object({ kind: v.literal('notices'), ballot, after }),
   v.object({ kind: v.literal('refuses'), peer: node, refusal }),

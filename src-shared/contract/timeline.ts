@@ -95,6 +95,11 @@ export const recordingHead = v.object({
 });
 export type RecordingHead = v.InferOutput<typeof recordingHead>;
 
+/** Whether a file that begins with these 40 characters is a recording, of whichever version. */
+export function isRecordingStart(start: string): boolean {
+  return /^\{"version":\d+,"recording":/.test(start);
+}
+
 const recording = v.object({ id: v.string(), path: v.string(), ...recordingHead.entries });
 export type Recording = v.InferOutput<typeof recording>;
 

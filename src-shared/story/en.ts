@@ -37,6 +37,7 @@ export default {
       'cut-off': '{node} was cut off from the majority at {at}.',
     },
     disconnects: '{node} lost its connection to {peer} (leader, term {term}) at {at}.',
+    disconnectsFollower: '{node} lost its connection to {peer} at {at}.',
     'no-answer': '{node} (leader, term {term}) did not answer Quorate at {at}.',
     'no-leader': '{node} (leader, term {term}) reported at {at} that it no longer leads and knows no leader.',
     'other-cluster':
@@ -46,6 +47,7 @@ export default {
     toppled: '{peer} had a higher term, which forced {node} (leader, term {term}) to step down.',
     toppledIn: '{peer} came with term {peerTerm}, which forced {node} (leader, term {term}) to step down.',
     lost: '{node} lost its leader, {peer}.',
+    givesWay: '{node} was the leader until it heard of a higher term.',
     withPreVote: 'With pre-votes, a node that cannot win an election does not raise its term.',
     notices: {
       'pre-vote': '{node} heard no heartbeat and asked for pre-votes{after}.',

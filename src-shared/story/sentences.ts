@@ -27,7 +27,8 @@ export function titleIn({ t }: Wording, { kind, about, leader, to, parts }: Stor
   const fall = parts.find(({ fact }) => fact.kind === 'toppled')?.fact;
   if (leader === null && fall?.kind === 'toppled')
     return t('story.title.deposed', { about, peer: fall.peer });
-  if (leader === null && parts[0]?.fact.kind === 'steps-down') return t('story.title.steppedDown', { about });
+  const has = (wanted: Fact['kind']) => parts.some(({ fact }) => fact.kind === wanted);
+  if (leader === null && has('steps-down') && !has('leaves')) return t('story.title.steppedDown', { about });
   // A leader that does not answer may still lead.
   const isSilence = parts[0]?.fact.kind === 'no-answer';
   if (leader === null) return t(isSilence ? 'story.title.silent' : 'story.title.vacant', { about });
@@ -69,6 +70,10 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
     }
     case 'cannot-connect':
       return say(fact.isRefused ? 'story.fact.connectionRefused' : 'story.fact.unreachable');
+    case 'disconnects':
+      return say(fact.term === null ? 'story.fact.disconnectsFollower' : 'story.fact.disconnects');
+    case 'lost':
+      return say(fact.peer === node ? 'story.fact.givesWay' : 'story.fact.lost');
     case 'returns':
       return say(`story.fact.returns.${fact.how}`);
     case 'wins':
@@ -80,7 +85,6 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
       return ofClients(wording, fact);
     case 'testimony':
       return testimonyIn(wording, fact.testimony);
-    case 'disconnects':
     case 'no-answer':
     case 'no-leader':
     case 'hands-over':
@@ -88,7 +92,6 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
     case 'learner':
     case 'other-cluster':
     case 'reused-term':
-    case 'lost':
     case 'ends-leaderless':
     case 'voted':
     case 'leads':

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { looksLikeEtcd } from '@shared/log-lines';
 import { isoOf, LATEST } from '@shared/micros';
 import { fieldOf, type LogRecord, parseLogLine } from '../../logs/record';
 import { MAX_LINE_LENGTH } from './each-line';
@@ -28,7 +29,6 @@ const JSON_JOINT = /(?<=\})(?=[^{}"]{0,400}\{"level":")/;
 const PLAIN_JOINT = new RegExp(`(?<!raft)(?=${PLAIN_START.source})`);
 /** A pager ends a cut line with `>`, and systemctl with an ellipsis. Go writes `<nil>`. */
 const CUT_MARK = /(?<!<\w+)>$|…$/;
-const ETCD = /\{\\?"(?:level|ts)\\?":| etcd(?:\[\d+\])?: |:\d\d(?:\.\d{6} [A-Z] \|| [A-Z]+:) /;
 
 export interface ForeignRecord {
   /** The host, pod or container that the line names, else ''. */
@@ -38,11 +38,6 @@ export interface ForeignRecord {
   /** `journal`: a bare message, with the journal's time. */
   readonly form: 'json' | 'plain' | 'journal';
   readonly isCut: boolean;
-}
-
-/** A quick guess, for counting lines. */
-export function looksLikeEtcd(text: string): boolean {
-  return ETCD.test(text);
 }
 
 /**

@@ -1,12 +1,12 @@
 import { MAX_NAME_LENGTH } from '@shared/contract/moments';
 import { MAX_LANES } from '@shared/contract/timeline';
+import { MAX_LINES } from '@shared/log-lines';
 import { LATEST, microsOf } from '@shared/micros';
 import { Failure } from '../../base/failure';
 import { fieldOf, type LogRecord } from '../../logs/record';
 import { memberIdIn, startedAs } from '../../raft/log-reader';
 import { raftEvent, writerIn } from '../../raft/raft-event';
 import { type ForeignRecord, foreignRecords } from './foreign-line';
-import { MAX_LINES } from './survey';
 
 /** The fields of all lines together, at most. Each takes about 50 bytes, however short it is. */
 const MAX_FIELDS = 10 * MAX_LINES;

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { textDecoderFor } from '@shared/text-file';
+import { LineDecoder } from '@shared/log-lines';
 import { Failure } from '../../base/failure';
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import type { Chunks } from './each-line';
@@ -19,26 +19,22 @@ export async function eachLogLine(
   seen: (bytes: number) => void = () => undefined,
 ): Promise<void> {
   const yielder = new EventLoopYielder();
-  let decoder: ReturnType<typeof textDecoderFor> | undefined;
-  let rest = '';
+  const decoder = new LineDecoder({ fatal: true });
   for await (const chunk of unpacked(file.chunks)) {
     seen(chunk.length);
-    decoder ??= textDecoderFor(chunk, { fatal: true });
-    let lines: string[];
+    let lines: readonly string[];
     try {
-      lines = decoder.decode(chunk, { stream: true }).split('\n');
+      lines = decoder.push(chunk);
     } catch (cause) {
       throw new Failure('NOT_TEXT', { path: file.name }, { cause });
     }
-    lines[0] = rest + (lines[0] ?? '');
-    rest = lines.pop() ?? '';
     for (const line of lines) {
       take(line);
       if (yielder.isDue) await yielder.yieldNow();
     }
     signal?.throwIfAborted();
   }
-  if (rest !== '') take(rest);
+  take(decoder.rest);
 }
 
 function unpacked(chunks: readonly Buffer[]): Chunks {

@@ -57,6 +57,7 @@ const utf16 = Buffer.from(`\ufeff${journal}`, 'utf16le');
 
 it.each([
   ['is gzipped', gzipSync(journal)],
+  ['has a hole of NULs', Buffer.from(`\0\0\n${journal}`)],
   ['is UTF-16', utf16],
   ['is gzipped UTF-16', gzipSync(utf16)],
   ['has lost its line ends', Buffer.from(journal.replaceAll('\r\n', ' '))],
@@ -71,6 +72,7 @@ it('records that follow each other on one line are all read', async () => {
 
 it.each([
   ['half an archive', gzipSync(journal).subarray(0, 100), { data: { why: 'gzip' } }],
+  ['UTF-16 without its mark', Buffer.from(logOf(bare), 'utf16le'), { code: 'NOT_TEXT' }],
   ['Latin-1', Buffer.from(journal, 'latin1'), { code: 'NOT_TEXT', data: { path: 'etcd.log' } }],
 ])('%s is refused with its cause', async (_what, bytes, failure) => {
   await expect(eventsIn(bytes)).rejects.toMatchObject(failure);
@@ -80,6 +82,11 @@ it('lines that a pager has cut are counted as such', async () => {
   const log = logOf((node, json) => (node === 'c' ? `${json.slice(0, 70)}>` : json));
   const cut = moments.filter(({ node }) => node === 'c').length;
   expect((await postMortem([fileOf(log)])).head.origin).toMatchObject({ cut });
+});
+
+it('a log of a single whole second lasts for that second', async () => {
+  const { head } = await postMortem([fileOf('raft2020/12/24 10:00:00 INFO: a became leader at term 2')]);
+  expect(head).toMatchObject({ to: head.from + 999_999, origin: { hasWholeSeconds: true } });
 });
 
 it('a file that is given twice counts once', async () => {

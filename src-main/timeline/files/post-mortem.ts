@@ -61,7 +61,7 @@ export async function postMortem(files: readonly UploadedFile[], signal?: AbortS
     recording: nodes.join(', ').slice(0, 200),
     origin,
     from: lines[0]?.at ?? 0,
-    to: lines.at(-1)?.at ?? 0,
+    to: Math.max(lines.at(-1)?.at ?? 0, moments.at(-1)?.at ?? 0),
   };
   return { head, moments, samples: [], outages: [], lines };
 }
@@ -98,8 +98,9 @@ async function momentsOf(
   const signs = new Map<string, { readonly at: number; readonly isOwn: boolean }>();
   const disconnected = new Map<string, number>();
   const moments: Moment[] = [];
-  await eachInSlices(signal, lines, ({ node, record, at }) => {
-    signs.set(node, { at, isOwn: true });
+  await eachInSlices(signal, lines, ({ node, record, at, isRounded }) => {
+    // A line in whole seconds stands for all of its second.
+    signs.set(node, { at: isRounded ? at - (at % 1e6) + 999_999 : at, isOwn: true });
     const read = readers.get(node)?.read(record, at);
     if (!read) return;
     const { what, ...moment } = withName(read, names);

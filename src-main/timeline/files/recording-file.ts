@@ -7,7 +7,13 @@ import {
   moment,
   period,
 } from '@shared/contract/moments';
-import { type LogLine, logLine, type RecordingHead, recordingHead } from '@shared/contract/timeline';
+import {
+  isRecordingStart,
+  type LogLine,
+  logLine,
+  type RecordingHead,
+  recordingHead,
+} from '@shared/contract/timeline';
 import { LATEST } from '@shared/micros';
 import * as v from 'valibot';
 import { Failure } from '../../base/failure';
@@ -54,7 +60,7 @@ export function lineOf(record: LogRecord, node: string, at: number): LogLine {
 
 /** Whether a file begins as a recording does, of whichever version. */
 export function isRecording([first]: readonly Buffer[]): boolean {
-  return /^\{"version":\d+,"recording":/.test(first?.toString('utf8', 0, 40) ?? '');
+  return isRecordingStart(first?.toString('utf8', 0, 40) ?? '');
 }
 
 /** Writes the whole file or none. Throws as `fileFailure`. */

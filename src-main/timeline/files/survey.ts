@@ -1,14 +1,10 @@
 import { MAX_IMPORTED } from '@shared/contract/timeline';
+import { LineCount, looksLikeEtcd } from '@shared/log-lines';
 import { Failure } from '../../base/failure';
-import { looksLikeEtcd } from './foreign-line';
 import { eachLogLine } from './log-text';
 import { dateIn } from './plain-line';
 import type { UploadedFile } from './upload';
 
-/** etcd's lines in one import, at most: all of them are in memory meanwhile. */
-export const MAX_LINES = 300_000;
-/** Lines of other programs, at most. They are not kept, but each can take 10 µs. */
-const MAX_OTHER_LINES = 1_000_000;
 const HALF_A_YEAR_MS = 181 * 86_400_000;
 
 /**
@@ -17,22 +13,28 @@ const HALF_A_YEAR_MS = 181 * 86_400_000;
  * Throws as `eachLogLine`.
  */
 export async function survey(files: readonly UploadedFile[], signal?: AbortSignal): Promise<number> {
-  const found = { bytes: 0, lines: 0, others: 0, date: NaN };
+  const count = new LineCount();
+  const found = { bytes: 0, date: NaN };
   const check = () => {
-    if (found.bytes > MAX_IMPORTED || found.lines > MAX_LINES || found.others > MAX_OTHER_LINES)
+    if (found.bytes > MAX_IMPORTED || count.isTooHigh)
       throw new Failure('IMPORT_REFUSED', { why: 'too-large' });
-  };
-  const countLine = (text: string) => {
-    if (looksLikeEtcd(text)) {
-      found.lines++;
-      found.date ||= dateIn(text);
-    } else if (text.trim() !== '') found.others++;
-    check();
   };
   const countBytes = (bytes: number) => {
     found.bytes += bytes;
     check();
   };
-  for (const file of files) await eachLogLine(file, signal, countLine, countBytes);
+  for (const file of files) {
+    const has = { etcd: false, nul: false };
+    const countLine = (text: string) => {
+      count.add(text);
+      has.etcd ||= looksLikeEtcd(text);
+      has.nul ||= text.includes('\0');
+      if (!found.date && looksLikeEtcd(text)) found.date = dateIn(text);
+      check();
+    };
+    await eachLogLine(file, signal, countLine, countBytes);
+    // A power failure leaves NULs in a log. Without any line of etcd, they mean UTF-16 that lacks its mark, or no text.
+    if (has.nul && !has.etcd) throw new Failure('NOT_TEXT', { path: file.name });
+  }
   return found.date || Date.now() - HALF_A_YEAR_MS;
 }

@@ -18,7 +18,10 @@ const STEPS = ['stand', 'vote', 'win', 'follow', 'ask', 'answer', 'count'] as co
  * vote, and that before the victory. A line moves only within its second. `lines` are sorted by time, and each node's
  * lines keep their order. Works in slices, and rejects as `signal` does.
  */
-export async function inCausalOrder<T extends Line>(lines: readonly T[], signal?: AbortSignal): Promise<readonly T[]> {
+export async function inCausalOrder<T extends Line>(
+  lines: readonly T[],
+  signal?: AbortSignal,
+): Promise<readonly T[]> {
   const ranked: { line: T; second: number; rank: number }[] = [];
   const latest = new Map<string, (typeof ranked)[number]>();
   await eachInSlices(signal, lines, (line) => {

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type App, launch } from '../../support/app/app';
 import { nodesIn } from '../../support/app/cluster-record';
@@ -97,5 +98,9 @@ describe('the timeline in the dock', () => {
     await page.getByText('From logs, not live').waitFor();
     await page.getByRole('heading', { name: /^n\d took over from n\d$/ }).waitFor();
     expect(await page.getByRole('region', { name: 'Story' }).innerText()).not.toContain('killed');
+    const buffer = gzipSync(readFileSync('src-main/timeline/files/samples/3.4-quorum/n2.log'));
+    await picker.setInputFiles({ name: 'n2.log.1.gz', mimeType: 'application/gzip', buffer });
+    await page.getByRole('heading', { name: 'The cluster has no quorum' }).waitFor();
+    await page.getByText('n2 had no leader when its log ended.').waitFor();
   });
 });

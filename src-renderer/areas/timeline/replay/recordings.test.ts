@@ -17,3 +17,14 @@ it('a file is sent in parts that a link of 10 kB/s carries in half a minute', as
   const asBase64 = (Math.max(...sizes) * 4) / 3;
   expect(asBase64).toBeLessThan(30 * 10_000);
 });
+
+it('too many lines are refused before any is sent', async () => {
+  const { upload } = fakeEngine.timeline.recordings;
+  upload.mockClear();
+  const recordings = useRecordings(createPinia());
+
+  await recordings.open([new File(['{"ts":1}\n'.repeat(300_001)], 'etcd.log')]);
+
+  expect(recordings.error).toMatchObject({ data: { why: 'too-large' } });
+  expect(upload).not.toHaveBeenCalled();
+});

@@ -1,5 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { MAX_IMPORTED } from '@shared/contract/timeline';
+import { isRecordingStart, MAX_IMPORTED } from '@shared/contract/timeline';
+import { LineCount, LineDecoder } from '@shared/log-lines';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import { usePendingActions } from '../../../actions/pending-actions';
@@ -10,6 +11,8 @@ import { showToast } from '../../../ui/overlays/toast';
 
 /** The bytes of one call. They take under 20 s at 10 kB/s; the engine waits a minute for them. */
 const CHUNK = 2 ** 17;
+/** Counting the lines in this many bytes takes less than a frame. */
+const COUNTED_AT_ONCE = 2 ** 21;
 
 /** What a window does with recordings. */
 export const useRecordings = defineStore('recordings', () => {
@@ -33,7 +36,10 @@ export const useRecordings = defineStore('recordings', () => {
     const progress = (bytes: number) =>
       (importing.value = { sent: bytes / total, cancel: () => abort.abort() });
     try {
-      chosen.value = await send(files, abort.signal, progress);
+      progress(0);
+      if (await hasTooManyLines(files, abort.signal))
+        error.value = { code: 'IMPORT_REFUSED', data: { why: 'too-large' } };
+      else chosen.value = await send(files, abort.signal, progress);
     } catch (failure) {
       // The browser refuses to read a folder, or a file that has changed since it was chosen.
       const known =
@@ -59,6 +65,23 @@ export const useRecordings = defineStore('recordings', () => {
   };
 });
 
+/** Sending takes far longer than counting. The engine counts again, because only it unpacks gzip. */
+async function hasTooManyLines(files: readonly File[], signal: AbortSignal): Promise<boolean> {
+  const count = new LineCount();
+  for (const file of files) {
+    // A recording has limits of its own.
+    if (isRecordingStart(await file.slice(0, 40).text())) return false;
+    const decoder = new LineDecoder({ fatal: false });
+    for (let at = 0; at < file.size; at += COUNTED_AT_ONCE) {
+      const bytes = new Uint8Array(await file.slice(at, at + COUNTED_AT_ONCE).arrayBuffer());
+      signal.throwIfAborted();
+      for (const line of decoder.push(bytes)) count.add(line);
+      if (count.isTooHigh) return true;
+    }
+  }
+  return false;
+}
+
 /** Returns the ID of the recording that the files make. */
 async function send(
   files: readonly File[],
@@ -67,7 +90,6 @@ async function send(
 ): Promise<string> {
   const id = randomName();
   let offset = 0;
-  progress(offset);
   for (const [index, file] of files.entries()) {
     for (let at = 0; at < file.size; at += CHUNK) {
       const bytes = new Uint8Array(await file.slice(at, at + CHUNK).arrayBuffer());
