@@ -135,6 +135,7 @@ export function draftWith(key: Uint8Array, value: Uint8Array, mode: ValueMode): 
 export function inMode(draft: Draft, mode: ValueMode): Draft {
   const bytes = contentOf(draft);
   if (!bytes || (mode === draft.mode && draft.isFormattedView)) return draft;
+  if (draft.charset && mode !== 'hex') return { ...draft, mode };
   // Formatting would be an edit that nobody asked for.
   const { text } = showValue(bytes, mode === 'json' ? 'text' : mode);
   return { ...draft, mode, text, bytes, isFormattedView: false, charset: undefined };

@@ -100,6 +100,7 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
           :language="sides.language"
         />
       </div>
+      <slot name="secrets" />
       <UiFailure v-if="error" :error="error" />
       <p class="text-xs text-ink-faint">
         {{

@@ -101,7 +101,9 @@ function merged(text: string): void {
     @take-theirs="emit('takeTheirs')"
     @merge="merging = mergeable"
   >
+    <template #secrets>
     <ConflictSecrets v-if="hasSecrets" :is-masked="isMasked" @toggle="isRevealed = !isRevealed" />
+    </template>
     <p v-if="now?.stopped" class="flex items-center gap-2 text-sm text-ink-muted">
       {{ stoppedText(now.stopped) }}
       <UiButton

@@ -57,7 +57,9 @@ function jsonProblem(text: string, at: number | null): Problem | null {
     return invalid(text, 'json', { at, detail });
   }
   const repeated = repeatedName(text);
-  return repeated && invalid(text, 'json', { at: repeated.at, detail: repeated.name, repeated: true });
+  if (!repeated) return null;
+  const named = { ...placeOf(text, repeated.at), name: repeated.name };
+  return { key: 'values.twice.problem', named, blocks: false };
 }
 
 function detailOf({ detail, repeated }: Mistake): string {

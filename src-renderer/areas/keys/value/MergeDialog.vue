@@ -68,7 +68,6 @@ function excerpt(part: Conflict, side: (typeof SIDES)[number]): string {
     :description="t('values.merge.text', { n: formatNumber(conflicts.length) }, conflicts.length)"
     @update:open="emit('close')"
   >
-    <div class="mb-2 empty:hidden"><slot /></div>
     <div
       v-if="conflicts.length === 0"
       class="flex max-h-[calc(var(--window-height)-270px)] min-h-16 flex-col"
@@ -96,6 +95,7 @@ function excerpt(part: Conflict, side: (typeof SIDES)[number]): string {
         />
       </li>
     </ol>
+    <div class="mt-3 empty:hidden"><slot /></div>
     <template #footer>
       <p class="mr-auto text-xs text-ink-muted">{{ t('values.merge.next') }}</p>
       <UiButton @click="emit('close')">{{ t('ui.cancel') }}</UiButton>

@@ -52,6 +52,11 @@ export default {
   misfit: 'Nothing was saved: this cannot be written as {format}.',
   misfitAt: 'Nothing was saved: line {line}, column {column} cannot be written as {format}.',
   repeated: 'The name “{name}” appears twice. Remove or rename one of them.',
+  twice: {
+    title: 'This JSON has a field twice',
+    text: 'Most readers keep only the last one, and some refuse the value.',
+    problem: 'The name “{name}” appears twice: line {line}, column {column}.',
+  },
   byteOrderMark:
     'The value begins with a byte order mark (EF BB BF), which many JSON parsers refuse. A save keeps it.',
   keepsLayout: 'Saving keeps the stored layout. Press Format to store the text as it is shown.',
