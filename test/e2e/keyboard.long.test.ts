@@ -226,6 +226,6 @@ describe('by the keyboard alone', () => {
     await until('the editor has the focus', () => hasFocus(keys.value));
     await keyboard.press('Control+Home', 'ArrowDown', 'End', '2', '3', 'Control+s');
     await keys.saved();
-    expect(await etcdctl('get', LOCK, '--print-value-only')).toBe('{\n  "a": 123\n}\n');
+    expect(await etcdctl('get', LOCK, '--print-value-only')).toBe('{"a":123}\n');
   });
 });

@@ -36,9 +36,11 @@ it.each([
 });
 
 it('"Show anyway" is busy until the content arrives', async () => {
-  const { decode } = fakeEngine.values;
-  decode.mockResolvedValueOnce({ ...undecoded, stopped: { format: 'gzip', why: 'unasked' } });
-  decode.mockReturnValueOnce(new Promise(() => undefined));
+  fakeEngine.values.decode.mockImplementation(({ value, anySize }) => {
+    if (anySize) return new Promise(() => undefined);
+    const stopped = value[0] === 0x1f ? ({ format: 'gzip', why: 'unasked' } as const) : null;
+    return Promise.resolve({ ...undecoded, stopped });
+  });
   const conflict = mount(KeyConflict, {
     props: {
       connection: { kind: 'local', cluster: 'c' },

@@ -102,7 +102,7 @@ function merged(text: string): void {
     @merge="merging = mergeable"
   >
     <template #secrets>
-    <ConflictSecrets v-if="hasSecrets" :is-masked="isMasked" @toggle="isRevealed = !isRevealed" />
+      <ConflictSecrets v-if="hasSecrets" :is-masked="isMasked" @toggle="isRevealed = !isRevealed" />
     </template>
     <p v-if="now?.stopped" class="flex items-center gap-2 text-sm text-ink-muted">
       {{ stoppedText(now.stopped) }}
