@@ -216,7 +216,8 @@ export const screens: readonly Screen[] = [
   {
     name: 'watch-new-alert',
     show: async ({ page }) => {
-      for (const name of ['Save', 'Alerts', 'New alert…']) await button(page, name).click();
+      for (const name of ['Save', 'Save with secrets', 'Alerts', 'New alert…'])
+        await button(page, name).click();
       await page.getByLabel('Key pattern').fill('/jobs/*');
       await page.getByRole('switch', { name: 'Desktop notification' }).click();
     },
