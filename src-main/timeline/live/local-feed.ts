@@ -96,7 +96,8 @@ export class LocalFeed implements Disposable {
       if (entry.row.at !== null) before = entry;
       if (moment?.what.kind === 'became') this.#roles.set(node, moment.what);
       // The app knows why a connection broke, and tells that instead.
-      if (moment && !entry.isDisplaced && moment.what.kind !== 'disconnects') this.#timeline.add(moment);
+      const isOfLink = moment?.what.kind === 'disconnects' || moment?.what.kind === 'cannot-connect';
+      if (moment && !entry.isDisplaced && !isOfLink) this.#timeline.add(moment);
     };
     for (let seq = log.first; seq < log.next; seq++) read(seq);
     this.#store.add(log.onRecord(({ seq }) => read(seq)));
