@@ -26,7 +26,7 @@ export default {
     endpoints: 'Endpoints',
     endpointsPlaceholder: 'https://etcd-1.example:2379',
     endpointsHint:
-      'One per line. You can also paste an etcdctl command, ETCDCTL_… lines or a manifest, or drop such a file or certificates here.',
+      'One per line. You can also paste an etcdctl command, ETCDCTL_… lines or a manifest, or drop such files and certificates.',
     pasted: 'Filled in from what you pasted: {what}.',
     pastedNothing: 'No setting could be filled in from what you pasted.',
     drop: 'Drop to fill in the connection',

@@ -31,10 +31,6 @@ export default {
     nextUnsupported:
       'The desktop app cannot check a CA that is limited to certain IP addresses. Use Quorate in a browser: npm start -- --serve.',
   },
-  NOT_TEXT: {
-    what: '{path} is not UTF-8 text.',
-    next: 'Save it as UTF-8, then try again.',
-  },
   CERTIFICATE_UNREADABLE: {
     ca: 'The CA certificate file cannot be used: {path}: {reason}.',
     certificate: 'The client certificate file cannot be used: {path}: {reason}.',

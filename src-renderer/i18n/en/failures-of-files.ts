@@ -111,6 +111,10 @@ export default {
     what: '{path} was deleted, replaced or truncated while Quorate was writing to it.',
     next: 'Start a new file. To edit one that is still being written, make a copy first.',
   },
+  NOT_TEXT: {
+    what: '{path} is not UTF-8 text.',
+    next: 'Save it as UTF-8, then try again.',
+  },
   FILE_UNUSABLE: {
     what: 'The system cannot use {path}: {detail}.',
     next: 'Check that its folder is there and that its disk works, then try again.',

@@ -3,6 +3,8 @@ import { readPasted } from './pasted';
 
 it.each([
   ['a command', 'kubectl port-forward -n db svc/kv 22379:2379 &', ['http://127.0.0.1:22379']],
+  ['a web page', 'kubectl\u00a0port-forward\u00a0svc/kv\u00a01:2379', ['http://127.0.0.1:1']],
+  ['lines that end with CR', 'services:\r  a:\r    ports: ["1:2379"]\r', ['http://127.0.0.1:1']],
   ['one number', '$ kubectl -n db port-forward pod/kv-0 2379', ['http://127.0.0.1:2379']],
   ['the peer port, too', 'oc port-forward kv-0 2380 \\\r\n  22379:2379', ['http://127.0.0.1:22379']],
   ['an unusual port', 'kubectl port-forward svc/kv 4001:4001', ['http://127.0.0.1:4001']],

@@ -9,7 +9,7 @@ export interface Forwarded {
 }
 
 /** The rest of a `kubectl port-forward` command. */
-const COMMAND = /\sport-forward[ \t]([^\n;|&#>]*)/g;
+const COMMAND = /\sport-forward[^\S\n]([^\n;|&#>]*)/g;
 /** `local:remote`, or one number for both. */
 const PORTS = /^(\d+)(?::([\w-]+))?$/;
 /** What `kubectl port-forward` and `docker ps` print. */
@@ -22,7 +22,7 @@ const INSIDE_FIRST = /^(?<port>\d+)\/tcp -> (?<host>[\d.]+):(?<outside>\d+)/gm;
  * one command may forward any port.
  */
 export function forwardedIn(text: string, knownPorts: readonly string[]): readonly Forwarded[] {
-  const joined = text.replace(/[\\^`]\r?\n/g, ' ').trim();
+  const joined = text.replace(/[\\^`]\n/g, ' ').trim();
   const commanded = [...joined.matchAll(COMMAND)].flatMap(([, words = '']) => ofCommand(words));
   if (commanded.length === 1 && !joined.includes('\n') && knownPorts.length === 0) return commanded;
   const ports = new Set([String(CLIENT_PORT), 'client', ...knownPorts]);
@@ -30,7 +30,7 @@ export function forwardedIn(text: string, knownPorts: readonly string[]): readon
 }
 
 function ofCommand(words: string): readonly Forwarded[] {
-  const host = reachedAt(/--address[= ]([\d.]+)/.exec(words)?.[1] ?? '');
+  const host = reachedAt(/--address[=\s]([\d.]+)/.exec(words)?.[1] ?? '');
   return words.split(/[\s"']+/).flatMap((word) => {
     const [, local, port = local] = PORTS.exec(word) ?? [];
     return port === undefined ? [] : { port, address: `${host}:${local}` };

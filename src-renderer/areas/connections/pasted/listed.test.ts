@@ -45,7 +45,7 @@ describe('endpoints that stand in a text', () => {
     ],
     [
       'a table that lost its spaces',
-      'ID PEER ADDRS CLIENT ADDRS\r\n8e a:2380, b:2380 http://10.0.0.1:2379, http://10.0.0.2:2379',
+      'ID PEER ADDRS CLIENT\u00a0ADDRS\r8e a:2380, b:2380 http://10.0.0.1:2379, http://10.0.0.2:2379',
     ],
     [
       'the members in JSON',

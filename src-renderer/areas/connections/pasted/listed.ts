@@ -2,7 +2,7 @@
 const ADDRESS = /^(?:https?:\/\/)?(?:\[[\da-f:.]+\]|[\w.-]+):\d+\/?$/i;
 
 /** The titles of the columns that hold addresses. */
-const TITLES = /\b(?:ENDPOINT|(?:CLIENT|PEER)[ _-]?(?:ADDRS?|URLS?))\b/g;
+const TITLES = /\b(?:ENDPOINT|(?:CLIENT|PEER)[\s_-]?(?:ADDRS?|URLS?))\b/g;
 
 const isForClients = (title: string) => !title.startsWith('PEER');
 
@@ -16,7 +16,7 @@ const MAX_LENGTH = 50_000;
 export function listedEndpoints(text: string): readonly string[] | null {
   if (text.length > MAX_LENGTH) return null;
   const lines = text
-    .split('\n')
+    .split(/[\r\n]/)
     .map((line) => line.trim())
     .filter(Boolean);
   const printed = inTable(lines) ?? inColumns(lines) ?? inFields(text) ?? lines.flatMap(inLine);

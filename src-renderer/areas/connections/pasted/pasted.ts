@@ -64,7 +64,8 @@ const MAX_PASTED_ENDPOINTS = 4 * MAX_ENDPOINTS;
  * own file, an `etcd://` address, the notes of a Helm chart, a forwarded port. null when the text is none of these.
  * Endpoints without a scheme get the one etcdctl would use: TLS if one of its files is given.
  */
-export function readPasted(text: string, maxLength = MAX_LENGTH): Pasted | null {
+export function readPasted(pasted: string, maxLength = MAX_LENGTH): Pasted | null {
+  const text = pasted.replaceAll(/\r\n?/g, '\n');
   if (text.length > maxLength || text.split('\n').length * LINE > maxLength) return null;
   const described = readSettings(text);
   // A command may come with what it printed.
