@@ -189,6 +189,30 @@ describe.each(etcdFolders())('a shell for a cluster of etcd $version', ({ folder
     }
   });
 
+  it('keeps the password from --debug, and from --cluster behind a tunnel', async () => {
+    const cluster = await startCluster({ size: 1, folder: etcd });
+    const { clientPort, clientUrl } = cluster.node('n1');
+    const tunnel = await TcpProxy.open(clientPort);
+    const run = async (url: string, words: string) => {
+      const env = { ETCDCTL_ENDPOINTS: url, ETCDCTL_USER: 'root', ETCDCTL_PASSWORD: 'secret' };
+      shell = { ...shell, etcdctl: join(etcd, 'etcdctl'), env, signsInAt: [url] };
+      const screen = await open();
+      screen.type(`etcdctl ${words}; echo "ended=$?"\r`);
+      return (await screen.shows(/^[^]*ended=\d/))[0];
+    };
+    try {
+      await enableAuth(cluster);
+      expect(await run(clientUrl, 'defrag --cluster')).toContain('ended=0');
+      expect(await run(tunnel.url, 'defrag --cluster')).toMatch(/left out the password[^]*ended=1/);
+      const debugged = await run(clientUrl, '--debug get a');
+      expect(debugged).toContain('--debug would print it');
+      expect(debugged).not.toContain('secret');
+    } finally {
+      await tunnel.dispose();
+      await cluster.dispose();
+    }
+  });
+
   it('takes the lines of every tutorial: a flag wins over what the connection sets', async () => {
     const cluster = await startCluster({ size: 1, folder: etcd });
     try {

@@ -41,7 +41,7 @@ export default {
   },
   path: {
     label: 'Your own etcd',
-    hint: 'A folder that contains etcd, or the file itself. You can add several. New clusters use the one added last.',
+    hint: 'Add folders that contain etcd, or the files themselves. New clusters use the top one.',
     placeholder: '/path/to/etcd',
     add: 'Add',
     list: 'Added paths',
