@@ -1,19 +1,35 @@
 import { linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { say } from './say.mjs';
 
 const POLL_MS = 200;
+const DISK_FULL = ['ENOSPC', 'EDQUOT', 'EFBIG'];
 
 /**
  * Runs `work` while no other start or test in the same clone installs or builds, since two at once would write the
- * same files. Waits for the other; takes over a lock whose process is gone.
+ * same files. Waits for the other; takes over a lock whose process is gone. A full disk has no room for the lock, and none to
+ * install or build either, so `work` runs without it: the app must start, because that is where the user deletes clusters.
  * @template T
  * @param {string} root @param {() => Promise<T>} work
  * @returns {Promise<T>}
  */
 export async function alone(root, work) {
   const file = join(root, '.cache', 'setup.lock');
-  mkdirSync(join(root, '.cache'), { recursive: true });
+  try {
+    await waitForLock(file);
+  } catch (error) {
+    if (DISK_FULL.includes(String(codeOf(error)))) return work();
+    throw error;
+  }
+  try {
+    return await work();
+  } finally {
+    rmSync(file, { force: true });
+  }
+}
+
+async function waitForLock(/** @type {string} */ file) {
+  mkdirSync(dirname(file), { recursive: true });
   let told = false;
   while (!take(file)) {
     const holder = readHolder(file);
@@ -25,18 +41,13 @@ export async function alone(root, work) {
     told ||= holder !== null;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
-  try {
-    return await work();
-  } finally {
-    rmSync(file, { force: true });
-  }
 }
 
 /** A link is created atomically, so nobody reads a lock without its holder. */
 function take(/** @type {string} */ file) {
   const own = `${file}.${process.pid}`;
-  writeFileSync(own, String(process.pid));
   try {
+    writeFileSync(own, String(process.pid));
     linkSync(own, file);
     return true;
   } catch (error) {

@@ -81,6 +81,13 @@ describe('the build', () => {
 });
 
 describe('set-up', () => {
+  it('goes on when the disk has no room for its lock', async () => {
+    const program = `import('./scripts/steps/lock.mjs').then(({ alone }) => alone(process.argv[1], () => console.log('started')))`;
+    const full = ['-c', 'ulimit -f 0; exec "$@"', 'sh'];
+    const { output } = await run('sh', [...full, process.execPath, '-e', program, folder]);
+    expect(output.trim()).toBe('started');
+  });
+
   it('is done by one process at a time, and taken over from one that died', async () => {
     const { output } = await run(process.execPath, ['-p', 'process.pid']);
     file('.cache/setup.lock', output.trim());
