@@ -182,7 +182,8 @@ fi
  * machine. The list has a line `"ClientURL" : "URL"` for each.
  */
 function checkingMembers(etcdctl: string, endpoints: readonly string[]): string {
-  return `  [ -n "$everywhere" ] || exit 0
+  return `# The password of the connection goes to no other address of a member.
+  [ -n "$everywhere" ] || exit 0
   [ -z "$asked" ] || export ETCDCTL_ENDPOINTS="$asked"
   unset ETCDCTL_WRITE_OUT ETCDCTL_CLUSTER
   members=$(${quote(etcdctl)} \${quorate_timeout-} member list --write-out=fields </dev/null) || exit 1
