@@ -16,10 +16,10 @@ const PASSWORDS_IN_ADDRESSES = [
   /(\bjdbc:oracle:\w+:\w+\/)[^\s"@]+(?=@)/g,
 ];
 /** The DSN of Go's driver for MySQL: `user:password@tcp(host)/db`. */
-const BEFORE_TCP = /(\w:)[^\s"]{1,200}(?=@(?:tcp|unix)\()/g;
+const BEFORE_TCP = /(?<![^\s"'=>])([\w.-]+:)[^\s"]{1,200}(?=@(?:tcp|unix)\()/g;
 
 /** In JSON or YAML, however it is quoted, tagged or escaped. */
-const KIND_SECRET = /\bkind\\*["']?\s*:\s*(?:[&!]\S*\s+){0,2}\\*["']?Secret(?:List)?\b/;
+const KIND_SECRET = /\bkind\\*["']?\s*:\s*(?:[&!]\S{0,64}\s+){0,2}\\*["']?Secret(?:List)?\b/;
 /** kubectl writes the data before the kind, which a cut may have taken. */
 const DATA_FIRST = /apiVersion\W+v1\W+data\W/;
 /** The data stands somewhere else in the text. */
@@ -27,8 +27,15 @@ const ALIASED_DATA = /[dD]ata["']?: +\*|<<: +\*/;
 
 /** A string in JSON or YAML. A cut text may end inside its last one. */
 const STRING = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"?/g;
-/** A word of base64, and the further lines of one that is wrapped. */
-const BASE64 = /[\w+/-]{11,}(?:(?<=[\w+/-]{40})\r?\n[ \t]*[\w+/-]+(?==*(?:[\r\n"']|$)))*={0,2}/g;
+const DIGIT = String.raw`[\w+/-]`;
+/** Four digits that stand for three bytes of ASCII. Testing a short word for them saves decoding each name in camel case. */
+const OF_ASCII = `[A-Za-f][A-HQ-Xg-nw-z0-3][ABEFIJMNQRUVYZcdghklopstwx014589]${DIGIT}`;
+const FURTHER_LINE = String.raw`(?<=${DIGIT}{40})\r?\n[ \t]*${DIGIT}+(?==*(?:[\r\n"']|$))`;
+/** A word of base64, which may be wrapped. */
+const BASE64 = new RegExp(
+  `(?<!${DIGIT})(?:(?:${OF_ASCII}){2}${DIGIT}{3,}|${DIGIT}{32,})(?:${FURTHER_LINE})*={0,2}`,
+  'g',
+);
 
 /** Strings and encodings inside each other. What is deeper is hidden. */
 const MAX_DEPTH = 8;

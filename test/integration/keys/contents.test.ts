@@ -120,6 +120,15 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
     expect(JSON.stringify(seen)).not.toContain('hunter2');
   });
 
+  it.each([
+    ['/hidden/password', 'hunter2', '••••••••'],
+    ['/hidden/token', btoa('{"id":"hunter2"}'), '••••••••'],
+    ['/hidden/env', 'PORT=1\nDB_PASS=hunter2', 'PORT=1 DB_PASS=••••••••'],
+  ])('of %s hide its secret', async (key, value, line) => {
+    await write([key, value]);
+    expect(await valuePreviews(key)).toMatchObject({ preview: { line } });
+  });
+
   it('count the leased keys of a folder at any depth', async () => {
     expect(await served.keys.contents.countLeased({ connection, path: bytes('cilium/') })).toBe(3);
     expect(await served.keys.contents.peekLeased({ connection, path: bytes('cilium/') })).toBe(3);

@@ -163,6 +163,12 @@ describe.each(etcdFolders())('a search in etcd $version', ({ folder }) => {
     expect(await snippetOf(btoa('hunter2'))).toBe('masked');
   });
 
+  it('shows nothing of a value whose key is named like a secret', async () => {
+    await put(client, { key: Buffer.from('named/db-password'), value: Buffer.from('hunter2') });
+    const { rows } = await outcomeOf(engine.start({ text: 'hunt', target: 'values', scope: 'named/' }));
+    expect(rows).toMatchObject([{ inValue: 'masked' }]);
+  });
+
   it('finds a token by its stored text, too', async () => {
     const value = fieldValue('/encoded/jwt');
     await put(client, { key: Buffer.from('token'), value });
