@@ -7,11 +7,8 @@ const SECRET_WORD =
   /(?:passwords?|passwd|passphrase|secrets?|tokens?|credentials?|(?:api|access|private|secret|signing|encryption|master|client|tls) ?keys?|\b(?:db|require)?(?:pass|pwd?))\b|\bauthorization$/;
 
 /** A name that ends in one of these tells about a secret, as `secretName` and `token_ttl` do. */
-const LAST_WORDS = new Set(
-  `age algorithm count days dir duration enabled endpoint expiration expires expiry file header hours interval issuer
-   length lifetime limit method minutes mode ms name namespace optional path policy provider rate ref refs required
-   seconds size timeout ttl type uri url`.split(/\s+/),
-);
+const LAST_WORD =
+  /\b(?:age|algorithm|count|days|dir|duration|enabled|endpoint|expir(?:ation|es|y)|file|header|hours|interval|issuer|length|lifetime|limit|method|minutes|mode|ms|name|namespace|optional|path|policy|provider|rate|refs?|required|seconds|size|timeout|ttl|type|ur[il])$/;
 /** So does a name that begins with one of these. nginx has `proxy_pass`. */
 const FIRST_WORDS = /^(?:max|min|num|fencing|proxy pass$|image pull )/;
 
@@ -26,13 +23,13 @@ function wordsOf(name: string): string {
 
 /** Whether a name stands for a setting or a reference, even where it is part of something secret. */
 export function isHarmlessName(name: string): boolean {
-  return LAST_WORDS.has(wordsOf(name).split(' ').at(-1) ?? '');
+  return LAST_WORD.test(wordsOf(name));
 }
 
 /** Whether a field or a variable is named like a password, a token or a secret. */
 export function isSecretName(name: string): boolean {
   const words = wordsOf(name);
-  return SECRET_WORD.test(words) && !FIRST_WORDS.test(words) && !isHarmlessName(name);
+  return SECRET_WORD.test(words) && !FIRST_WORDS.test(words) && !LAST_WORD.test(words);
 }
 
 const SECRET_FOLDER = /(?:^|[/:])(?:secrets?|passwords?|tokens|credentials)[/:]/i;
