@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { toText } from '@shared/bytes';
 import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
 import { isAccessDenied } from '@shared/contract/base/refusals';
@@ -150,7 +151,8 @@ export class Mirror implements Disposable {
         else this.#listeners.emit();
       };
       const reconnects = this.#client.onReconnect(end);
-      const listener = { events, gap: end, uncertain: end, wentBack: end, outage: end };
+      const outage = () => void this.#stillHolds(session.revision ?? 0n).then((holds) => holds || end());
+      const listener = { events, gap: end, uncertain: end, wentBack: end, outage };
       const session = new WatchSession(this.#client, { ...this.#range, startRevision }, listener, this.#log);
       session.state.onChange(() => {
         const state = session.state.value;
@@ -160,6 +162,14 @@ export class Mirror implements Disposable {
       });
       this.#endWatch = end;
     });
+  }
+
+  /** Lists the range again at the revision that the mirror has reached. A restore may have given it other keys there. */
+  async #stillHolds(revision: bigint): Promise<boolean> {
+    const known = new Map(this.#keys);
+    const { signal } = this.#ended;
+    const read = await readKeys(this.#client, { ...this.#range, revision }, { signal }).catch(() => null);
+    return isDeepStrictEqual(read?.keys, known);
   }
 
   /** Takes all events or, when they do not fit, none: half a transaction is a state that never existed. */

@@ -23,13 +23,12 @@ const FOLDER = '/mixed/';
 const FLAGS = ['--snapshot-count=10'];
 
 /** Which 600 of the keys have a large value. */
-const orders: Record<string, (at: number) => boolean> = {
+type Order = (at: number) => boolean;
+const orders = {
   first: (at) => at < 600,
   last: (at) => at >= 400,
   interleaved: (at) => at % 250 >= 100,
-};
-
-const keyOf = (at: number) => text(`${FOLDER}${String(at).padStart(4, '0')}`);
+} satisfies Record<string, Order>;
 
 /** Opens the tree, and returns the work that is measured. */
 type Case = (endpoints: readonly string[], parts: DisposableStore) => Promise<() => Promise<unknown>>;
@@ -73,23 +72,44 @@ const cases: Record<string, Case> = {
   ),
 };
 
+const duplicateInPlace = inTree(async ({ keys, jobs }) => {
+  const place = (path: string) => ({ connection, path: text(path) });
+  const { job } = await keys.contents.duplicate({ from: place(FOLDER), to: place('/copy/') });
+  await until(() => !jobs.isRunning(job) || null, WITHIN_MS);
+});
+
 /**
  * Measures etcd's peak memory while the values of 400 tiny keys and 600 of 1 MB are read. Each case restarts the server and opens
- * the tree. The floor is the peak until then. Linux.
+ * the tree. The floor is the peak until then. For a copy within the server, it is the peak of putting the same values. Linux.
  */
 export async function strain(): Promise<void> {
-  for (const [order, isLarge] of Object.entries(orders)) {
-    const cluster = await startCluster({ size: 1, flags: FLAGS });
-    const client = clientOf(cluster.endpoints);
-    try {
-      for (let at = 0; at < KEYS; at++)
-        await put(client, { key: keyOf(at), value: isLarge(at) ? LARGE : text('x') }, { deadlineMs: 60_000 });
+  for (const [order, isLarge] of Object.entries(orders))
+    await withFolder(isLarge, async (node) => {
       for (const [name, open] of Object.entries(cases))
-        print({ name: `strain.${order}.${name}`, unit: 'MB', ...(await peaks(cluster.node('n1'), open)) });
-    } finally {
-      client.dispose();
-      await cluster.dispose();
-    }
+        print({ name: `strain.${order}.${name}`, unit: 'MB', ...(await peaks(node, open)) });
+    });
+  const putAgain = inTree(({ client }) => fill(client, '/copy/', orders.last));
+  const { value: floor } = await withFolder(orders.last, (node) => peaks(node, putAgain));
+  const { value } = await withFolder(orders.last, (node) => peaks(node, duplicateInPlace));
+  print({ name: 'strain.last.duplicate.in-place', unit: 'MB', value, floor });
+}
+
+async function withFolder<T>(isLarge: Order, use: (node: EtcdNode) => Promise<T>): Promise<T> {
+  const cluster = await startCluster({ size: 1, flags: FLAGS });
+  const client = clientOf(cluster.endpoints);
+  try {
+    await fill(client, FOLDER, isLarge);
+    return await use(cluster.node('n1'));
+  } finally {
+    client.dispose();
+    await cluster.dispose();
+  }
+}
+
+async function fill(client: EtcdClient, folder: string, isLarge: Order): Promise<void> {
+  for (let at = 0; at < KEYS; at++) {
+    const key = text(`${folder}${String(at).padStart(4, '0')}`);
+    await put(client, { key, value: isLarge(at) ? LARGE : text('x') }, { deadlineMs: 60_000 });
   }
 }
 
