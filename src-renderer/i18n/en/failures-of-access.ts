@@ -1,5 +1,14 @@
 /** Failures of certificates, users and permissions. */
 export default {
+  NOT_ETCD: {
+    what: '{endpoint} is not etcd: {found}.',
+    next: 'Check the address and port: etcd serves clients on 2379 by default, not on its peer port.',
+    onlyHttp: '{endpoint} speaks only HTTP, not gRPC. It answers as {found}.',
+    nextOnlyHttp:
+      'Use etcd’s port for gRPC clients, 2379 by default, not one for peers, metrics or HTTP. A proxy must pass gRPC on.',
+    http: 'A proxy or web server answers at {endpoint}: {found}.',
+    nextHttp: 'Check the address. A proxy must pass gRPC on to etcd without asking for its own sign-in.',
+  },
   TLS_MISMATCH: {
     what: '{endpoint} does not speak TLS.',
     speaksTls: '{endpoint} speaks TLS.',

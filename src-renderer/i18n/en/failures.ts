@@ -183,15 +183,6 @@ export default {
     mixed: 'One address of this connection leads to more than one cluster.',
     nextMixed: 'Check its load balancer or proxy. Quorate neither reads nor writes until you reconnect.',
   },
-  NOT_ETCD: {
-    what: '{endpoint} is not etcd: {found}.',
-    next: 'Check the address and port: etcd serves clients on 2379 by default, not on its peer port.',
-    onlyHttp: '{endpoint} speaks only HTTP, not gRPC. It answers as {found}.',
-    nextOnlyHttp:
-      'Use etcd’s port for gRPC clients, 2379 by default, not one for peers, metrics or HTTP. A proxy must pass gRPC on.',
-    http: 'A proxy or web server answers at {endpoint}: {found}.',
-    nextHttp: 'Check the address. A proxy must pass gRPC on to etcd without asking for its own sign-in.',
-  },
   TOO_OLD_FOR: {
     what: 'The etcd at {endpoint} does not know this call: {action}.',
     next: 'It needs a newer etcd.',
