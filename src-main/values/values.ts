@@ -20,7 +20,7 @@ import { EventLoopYielder } from '../base/scheduling/slices';
 import { maskedValue } from '../base/secrets/verdict';
 import type { Extent, Subject, TaskInput } from './decoding/tasks';
 import type { BoundMessage } from './format/format';
-import { fieldsAt, hexLine, objectInJson, previewOf } from './format/preview';
+import { hexLine, objectInJson, previewOf } from './format/preview';
 import { TaskThread } from './task-thread';
 
 interface Pair {
@@ -157,13 +157,15 @@ export class Values {
     });
   }
 
-  /** The JSON fields of each decoded value, see `fieldsAt`. */
-  fields(
+  /** The fields of each decoded value, see `fieldsAt`. */
+  async fields(
     connection: ConnectionRef,
     pairs: readonly Pair[],
     paths: readonly string[],
     signal?: AbortSignal,
   ): Promise<(string | null)[][]> {
+    // The YAML parser would slow down the engine's start.
+    const { fieldsAt } = await import('./format/fields');
     return this.#each(connection, pairs, {
       plain: fieldsAt(paths),
       inThread: (subjects) => this.#lists.run('fields', { subjects, paths }, signal),

@@ -32,6 +32,7 @@ const {
   menuOf = () => [],
   rowHeight = 22,
   role = 'listbox',
+  follow,
 } = defineProps<{
   list: Pick<ListWindow<R>, 'length' | 'dropped' | 'peek' | 'row' | 'read'>;
   label: string;
@@ -45,10 +46,11 @@ const {
   rowHeight?: number | undefined;
   /** `grid` when there are buttons in its rows. */
   role?: 'listbox' | 'grid' | undefined;
+  /** Whether it sticks to its end. */
+  follow?: boolean | undefined;
 }>();
-const follow = defineModel<boolean | undefined>('follow', { default: undefined });
 const active = defineModel<number | null>('active', { default: null });
-const emit = defineEmits<{ choose: [index: number]; type: [] }>();
+const emit = defineEmits<{ choose: [index: number]; type: []; 'update:follow': [on: boolean] }>();
 
 /** Rows that are copied at once, at most. */
 const MAX_COPIED = 10_000;
@@ -149,7 +151,6 @@ defineExpose({
       <UiContextMenu :label="t('ui.rows.menu')" :items="menu.items.value">
         <UiVirtualList
           ref="lines"
-          v-model:follow="follow"
           v-model:active="active"
           several
           class="[scrollbar-gutter:stable]"
@@ -158,6 +159,8 @@ defineExpose({
           :row-height="rowHeight"
           :role="role"
           :label="label"
+          :follow="follow"
+          @update:follow="(on) => emit('update:follow', on)"
           @choose="(index) => emit('choose', index)"
           @type="emit('type')"
           @copy="onCopy"

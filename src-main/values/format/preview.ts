@@ -4,10 +4,7 @@ import { jsonOf } from '@shared/values/json';
 import { CONTROLS } from '@shared/values/plain';
 import { MASK } from '@shared/values/secrets';
 import * as v from 'valibot';
-import { fieldOf, MAX_PARSED } from '../../base/search/json-field';
-import { truncated } from '../../base/bytes/truncate';
-import { maskedStart, maskedValue, NO_KEY } from '../../base/secrets/verdict';
-import { yamlFieldsAt } from './yaml-fields';
+import { maskedStart, NO_KEY } from '../../base/secrets/verdict';
 
 /** Characters of a preview, and the bytes of one in hex. */
 const [LINE, HEX_BYTES] = [200, 32];
@@ -52,17 +49,6 @@ export function previewOf(
 /** The key whose name counts for a decoded value. What Kubernetes has encrypted decodes only to a description. */
 export function judgedKey(key: Uint8Array, fact: ValueFact | null): Uint8Array {
   return fact?.is === 'encrypted' ? NO_KEY : key;
-}
-
-/** The start of each JSON or YAML field of a content, with secrets masked; null for one that it lacks. */
-export function fieldsAt(paths: readonly string[]): (content: Buffer, key?: Uint8Array) => (string | null)[] {
-  const [readers, readYaml] = [paths.map(fieldOf), yamlFieldsAt(paths)];
-  return (content, key = NO_KEY) => {
-    const masked = Buffer.from(content.length > MAX_PARSED ? '' : (maskedValue(key, content) ?? content));
-    const isJson = /^\s*([[{]|$)/.test(masked.toString('latin1', 0, 8));
-    const fields = isJson ? readers.map((read) => read(masked)) : readYaml(masked.toString());
-    return fields.map((field) => field && truncated(field.toString()));
-  };
 }
 
 /** The first bytes in hex. */

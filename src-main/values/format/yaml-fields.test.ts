@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fieldsAt } from './preview';
+import { fieldsAt } from './fields';
 
 const yaml = `base: &base { tier: web }
 labels: *base

@@ -54,7 +54,7 @@ async function show(props: {
       ...props,
       'onUpdate:follow': (follow: boolean) => {
         told.follow = follow;
-        void setProps({ follow });
+        if (props.follow !== undefined) void setProps({ follow });
       },
       'onUpdate:active': (active: number | null) => {
         told.active = active;

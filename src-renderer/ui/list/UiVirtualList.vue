@@ -20,7 +20,7 @@ import {
  * is arithmetic and a length of millions costs nothing. Rows are addressed by index; the slot `row` draws a
  * row.
  *
- * `follow` sticks to the end; a list without that model never does. It turns off when the user scrolls up or moves above the last row, and on again
+ * `follow` sticks to the end. It turns off when the user scrolls up or moves above the last row, and on again
  * at the end. `dropped` is how many rows were dropped before the first: the visible rows stay in place.
  * `active` is the row with the keyboard focus (arrows, PageUp, PageDown, Home, End); Enter and a double click
  * emit `choose`, and a character that is typed emits `type` before it is written anywhere.
@@ -39,6 +39,7 @@ const {
   attributes,
   chosen = () => true,
   several,
+  follow,
 } = defineProps<{
   length: number;
   /** Px, at most 24. */
@@ -52,10 +53,11 @@ const {
   /** Whether the active row is selected; if not, it is only outlined while the keyboard is in the list. */
   chosen?: ((index: number) => boolean) | undefined;
   several?: boolean | undefined;
+  /** Not a model, which would also turn on in a list whose owner did not bind it. */
+  follow?: boolean | undefined;
 }>();
-const follow = defineModel<boolean | undefined>('follow', { default: undefined });
 const active = defineModel<number | null>('active', { default: null });
-const emit = defineEmits<{ choose: [index: number]; type: [] }>();
+const emit = defineEmits<{ choose: [index: number]; type: []; 'update:follow': [on: boolean] }>();
 
 /** The number of siblings of a tree item is unknown here. -1 says so; without it the browser would guess. */
 function place(index: number): Readonly<Record<string, string | number | boolean | undefined>> {
@@ -134,7 +136,7 @@ function moveTo(target: number): void {
 const atEnd = () => maxOffset(list.value) - offset.value < rowHeight / 2;
 
 function setFollow(on: boolean): void {
-  if (follow.value !== undefined) follow.value = on;
+  if (on !== follow) emit('update:follow', on);
 }
 
 function onScroll(): void {
@@ -215,10 +217,7 @@ watch(
     else if (at !== null && gone > 0)
       activate(at - gone, from === null ? null : Math.min(Math.max(0, from - gone), last));
     // Before the rows are drawn, so that they are drawn once; the scroll bar has its new length after that.
-    offset.value = clampOffset(
-      follow.value ? maxOffset(list.value) : offset.value - gone * rowHeight,
-      list.value,
-    );
+    offset.value = clampOffset(follow ? maxOffset(list.value) : offset.value - gone * rowHeight, list.value);
     void nextTick(() => moveTo(offset.value));
   },
 );
@@ -231,9 +230,12 @@ watch([range, () => dropped], ([now, out], [before, outBefore]) => {
   const isKept = now.to - now.from === before.to - before.from && !slots.value.hasJumped;
   if (!isKept || row < now.from + out || row >= now.to + out) element.focus({ preventScroll: true });
 });
-watch(follow, (on) => {
-  if (on) moveTo(maxOffset(list.value));
-});
+watch(
+  () => follow,
+  (on) => {
+    if (on) moveTo(maxOffset(list.value));
+  },
+);
 
 let observer: ResizeObserver | null = null;
 onMounted(() => {
@@ -241,7 +243,7 @@ onMounted(() => {
   if (!element) return;
   observer = new ResizeObserver(() => {
     viewport.value = element.clientHeight;
-    void nextTick(() => moveTo(follow.value ? maxOffset(list.value) : offset.value));
+    void nextTick(() => moveTo(follow ? maxOffset(list.value) : offset.value));
   });
   observer.observe(element);
   element.addEventListener('wheel', onWheel, { passive: false });
