@@ -1,6 +1,8 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import { defineConfig } from 'electron-vite';
+import { buildHelpers } from './build-helpers';
 import { vueWithVisibleText } from './visible-templates';
 
 const shared = { '@shared': resolve('src-shared') };
@@ -17,6 +19,7 @@ const minify = { compress: true, mangle: false };
 export default defineConfig({
   main: {
     resolve: { alias: shared },
+    plugins: [{ name: 'helpers', writeBundle: buildHelpers }],
     build: {
       target: 'node20',
       externalizeDeps: false,
@@ -27,6 +30,10 @@ export default defineConfig({
           drill: resolve('src-main/serve/drill.ts'),
           'find-etcd': resolve('src-main/serve/find-etcd.ts'),
           'install-etcd': resolve('src-main/serve/install-etcd.ts'),
+          ...(existsSync('src-cli/main.ts') && { cli: resolve('src-cli/main.ts') }),
+          ...(existsSync('src-main/background/main.ts') && {
+            background: resolve('src-main/background/main.ts'),
+          }),
         },
         external: ['electron', 'bufferutil', 'utf-8-validate', '@lydell/node-pty'],
         output: {

@@ -1,4 +1,5 @@
 import type { AppInfo } from '@shared/contract/app';
+import type { Launcher } from '../programs/launcher';
 
 /** The system's own secret store, if the host can reach one. Takes and returns text. */
 export interface Secrets {
@@ -27,6 +28,8 @@ export interface HostCapabilities {
   readonly pickFile: ((title: string) => Promise<string | null>) | null;
   /** The folder of the built worker scripts. Null without a build; workers then run in the main thread. */
   readonly threads: string | null;
+  /** Starts the app's helper threads and processes. */
+  readonly launcher?: Launcher;
   /** Whether windows may have a terminal. */
   readonly terminal: boolean;
   /** Null when the host has no secret store. */

@@ -1,0 +1,14 @@
+/** The source of each helper that the `Launcher` starts. Each is built into one file, so that it does not load the engine. */
+export const HELPER_ENTRIES = {
+  'isolated-worker': 'src-main/base/programs/isolated-worker-process.ts',
+  links: 'src-main/local/links/thread.ts',
+  lookup: 'src-main/etcd/client/dials/lookup-process.ts',
+  playground: 'src-main/patterns/client/process.ts',
+  relay: 'src-main/local/links/relay-process.ts',
+  schema: 'src-main/patterns/config/process.ts',
+  search: 'src-main/keys/search/thread.ts',
+  values: 'src-main/values/thread.ts',
+  workload: 'src-main/workload/thread.ts',
+} as const;
+
+export type HelperName = keyof typeof HELPER_ENTRIES;
