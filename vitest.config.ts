@@ -55,7 +55,7 @@ function testFiles(folders: string[], isWanted: (file: string, source: string) =
 /** A file that replaces modules or the clock needs a process of its own, in which no earlier file has left anything. */
 const mocks = (_: string, source: string) => /vi\.(mock|useFakeTimers)\(/.test(source);
 const MOCKING = {
-  unit: testFiles(['src-main', 'src-shared'], mocks),
+  unit: testFiles(['src-cli', 'src-main', 'src-shared'], mocks),
   integration: testFiles(['test/integration'], mocks),
 };
 
@@ -94,8 +94,8 @@ export default defineConfig({
     maxWorkers: Math.max(2, Math.ceil(availableParallelism() / 2)),
     projects: [
       project('unit', {
-        include: ['src-{main,shared}/**/*.test.ts', 'scripts/**/*.test.ts', 'test/bench/**/*.test.ts'],
-        exclude: [...MOCKING.unit, ...onlyQuick('src-main', 'src-shared', 'scripts')],
+        include: ['src-{cli,main,shared}/**/*.test.ts', 'scripts/**/*.test.ts', 'test/bench/**/*.test.ts'],
+        exclude: [...MOCKING.unit, ...onlyQuick('src-cli', 'src-main', 'src-shared', 'scripts')],
       }),
       project('unit-mocked', { include: MOCKING.unit, exclude: onlyQuick('src-main'), isolate: true }),
       {

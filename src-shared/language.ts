@@ -16,6 +16,13 @@ export function languageOf(preferred: readonly string[]): Language {
   return 'en';
 }
 
+/** The user's language: a page knows the browser's, and Node the system's. */
+export function usersLanguage(): Language {
+  const { navigator } = globalThis as { navigator?: { languages?: readonly string[] } };
+  // Of Intl's classes, this one starts fastest.
+  return languageOf(navigator?.languages ?? [new Intl.PluralRules().resolvedOptions().locale]);
+}
+
 /** The keys of nested texts: the names on the way to each, with dots between. */
 export type Leaves<T> = {
   [K in keyof T & string]: T[K] extends string ? K : `${K}.${Leaves<T[K]>}`;

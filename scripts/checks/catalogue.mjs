@@ -61,7 +61,7 @@ export const steps = [
   check('imports', [
     'dependency-cruiser/bin/dependency-cruise.mjs',
     ...['--config', '.dependency-cruiser.cjs'],
-    ...['src-shared', 'src-main', 'src-renderer'],
+    ...['src-cli', 'src-shared', 'src-main', 'src-renderer'],
   ]),
   {
     name: 'folders',

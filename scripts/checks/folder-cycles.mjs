@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 
-const SIDES = ['src-main', 'src-renderer', 'src-shared'];
+const SIDES = ['src-cli', 'src-main', 'src-renderer', 'src-shared'];
 
 const SOURCE = /\.(ts|vue|mjs|js|css)$/;
 const TEST = /\.test\.ts$/;

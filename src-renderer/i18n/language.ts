@@ -1,4 +1,4 @@
-import { type Language, languageOf } from '@shared/language';
+import { type Language, usersLanguage } from '@shared/language';
 import * as en from './en/index';
 
 /** What every language has: the texts that English has. */
@@ -13,7 +13,7 @@ export interface LanguageFolder {
 const folders: Readonly<Record<Language, LanguageFolder>> = { en };
 
 /** The language of this window. */
-export const language = languageOf(navigator.languages);
+export const language = usersLanguage();
 
 /** Its texts, and the locale that numbers and times are written in. */
 export const { texts, locale } = folders[language];

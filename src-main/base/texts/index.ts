@@ -1,4 +1,4 @@
-import { type Language, languageOf } from '@shared/language';
+import { type Language, usersLanguage } from '@shared/language';
 import { en } from './en';
 
 /** What every language has: the texts that English has. */
@@ -8,7 +8,7 @@ export type HostTexts = typeof en;
 const languages: Readonly<Record<Language, HostTexts>> = { en };
 
 /** The language of the hosts: the system's, by the rule that the window follows. */
-export const language = languageOf([Intl.DateTimeFormat().resolvedOptions().locale]);
+export const language = usersLanguage();
 
 /**
  * All that a host says outside of a window's page: native menus and dialogs, pages that stand in for the window, the

@@ -1,0 +1,2 @@
+/** The texts of the commands for clusters. */
+export const clusters = {};
