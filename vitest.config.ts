@@ -92,6 +92,7 @@ export default defineConfig({
   test: {
     // Vitest leaves one core to itself, which on a machine of two means one file at a time.
     maxWorkers: Math.max(2, Math.ceil(availableParallelism() / 2)),
+    globalSetup: ['build-helpers.ts'],
     projects: [
       project('unit', {
         include: ['src-{cli,main,shared}/**/*.test.ts', 'scripts/**/*.test.ts', 'test/bench/**/*.test.ts'],
@@ -122,6 +123,11 @@ export default defineConfig({
       }),
       withProcesses('versions', { include: VERSION_MATTERS }),
       withProcesses('drills', { include: DRILLS }),
+      withProcesses('packages', {
+        include: ['test/packages/**/*.test.ts'],
+        testTimeout: 600_000,
+        hookTimeout: 600_000,
+      }),
       withProcesses('e2e-serve', {
         include: ['test/e2e/**/*.test.ts'],
         exclude: ['test/e2e/desktop/**', ...onlyQuick('test/e2e')],

@@ -107,6 +107,9 @@ export const steps = [
     onEachEtcd: true,
   }),
   tests('drills', { projects: ['drills'], needs: ['etcd'], runs: ['long'] }),
+  inElectron(
+    tests('packages', { projects: ['packages'], needs: ['etcd', 'display'], workers: 1, runs: ['long'] }),
+  ),
 ];
 
 /** The options with which ESLint and Prettier skip the files that have passed and not changed since. */
