@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
+import { psEnvironment } from './ps';
 
 const run = promisify(execFile);
 
@@ -16,7 +17,7 @@ export async function processStart(pid: number): Promise<string | null> {
       process.platform === 'win32'
         ? ['powershell', ['-NoProfile', '-Command', `(Get-Process -Id ${pid}).StartTime.ToFileTimeUtc()`]]
         : ['ps', ['-o', 'lstart=', '-p', String(pid)]];
-    const { stdout } = await run(command, args, { windowsHide: true, env: { ...process.env, LC_ALL: 'C' } });
+    const { stdout } = await run(command, args, { windowsHide: true, env: psEnvironment() });
     return stdout.trim() || null;
   } catch {
     return null;

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { psEnvironment } from '../../base/programs/ps';
 import type { ProcessEntry } from './process-entry';
 import type { ProcessTable } from './process-table';
 
@@ -24,8 +25,7 @@ export class PosixProcesses implements ProcessTable {
 
 async function ps(args: readonly string[]): Promise<string> {
   try {
-    const environment = { ...process.env, LC_ALL: 'C' };
-    return (await run('ps', args, { env: environment, maxBuffer: 16 * 1024 * 1024 })).stdout;
+    return (await run('ps', args, { env: psEnvironment(), maxBuffer: 16 * 1024 * 1024 })).stdout;
   } catch (error) {
     // `ps` exits with 1 when none of the pids exists. Any other error must not count as their end.
     if (error instanceof Error && 'code' in error && error.code === 1) return '';
@@ -35,7 +35,7 @@ async function ps(args: readonly string[]): Promise<string> {
 
 const LINE = /^\s*(-?\d+)\s+(\d+)\s+(\w{3}\s+\w{3}\s+\d+\s+\d+:\d+:\d+\s+\d{4})\s+(\S+)\s+(.+)$/;
 
-/** Reads lines of user ID, pid, start (`Mon Nov 23 17:16:50 2026`, local time), state and command: those of one user. */
+/** Reads lines of user ID, pid, start (`Mon Nov 23 17:16:50 2026`, UTC), state and command: those of one user. */
 export function parsePs(text: string, ofUser = process.getuid?.()): ProcessEntry[] {
   return text.split('\n').flatMap((line) => {
     const [, uid = '', pid = '', started = '', state = '', command = ''] = LINE.exec(line) ?? [];
@@ -43,7 +43,7 @@ export function parsePs(text: string, ofUser = process.getuid?.()): ProcessEntry
     return {
       pid: Number(pid),
       startTime: started,
-      startedAt: new Date(started).toISOString(),
+      startedAt: new Date(`${started} UTC`).toISOString(),
       state: state.startsWith('T') ? 'paused' : state.startsWith('Z') ? 'ended' : 'running',
       executable: null,
       command: { kind: 'line', line: command.trimEnd() },

@@ -21,14 +21,16 @@ export class WindowsProcesses implements ProcessTable {
   }
 }
 
+/** PowerShell writes text in the OEM code page, which garbles a path such as `C:\Users\José`. Base64 is the same in all of them. */
 async function query(filter: string): Promise<readonly ProcessEntry[]> {
   const script =
-    `@(Get-CimInstance Win32_Process -Filter "${filter}" | Select-Object ProcessId,ExecutablePath,CommandLine,` +
-    `@{n='Start';e={$_.CreationDate.ToUniversalTime().ToString('o')}}) | ConvertTo-Json -Compress`;
+    `$json = @(Get-CimInstance Win32_Process -Filter "${filter}" | Select-Object ProcessId,ExecutablePath,CommandLine,` +
+    `@{n='Start';e={$_.CreationDate.ToUniversalTime().ToString('o')}}) | ConvertTo-Json -Compress; ` +
+    '[Convert]::ToBase64String([Text.Encoding]::UTF8.GetBytes([string]$json))';
   const { stdout } = await run('powershell', ['-NoProfile', '-NonInteractive', '-Command', script], {
     windowsHide: true,
   });
-  return parseCim(stdout);
+  return parseCim(Buffer.from(stdout, 'base64').toString());
 }
 
 const row = v.object({

@@ -103,7 +103,7 @@ describe('ps', () => {
       expect.objectContaining({
         pid: 501,
         startTime: 'Mon Nov 23 17:16:50 2026',
-        startedAt: new Date(2026, 10, 23, 17, 16, 50).toISOString(),
+        startedAt: '2026-11-23T17:16:50.000Z',
         state: 'running',
         command: { kind: 'line', line: '/opt/etcd --name=n1 --data-dir=/Users/a b/n1/data' },
       }),
