@@ -1,5 +1,5 @@
-import { createServer } from 'node:net';
-import { describe, expect, it } from 'vitest';
+import { createServer, Server } from 'node:net';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { checkPorts, consecutive, findPorts, findPortsNear, firstPort, portIsFree } from './ports';
 
 const freeBut =
@@ -57,7 +57,7 @@ describe('ports that were asked for', () => {
   });
 });
 
-it('a port that somebody listens on is not free, and is when he is gone', async () => {
+it.each(['refuses', 'allows'])('a port with a listener is not free where the system %s a second bind', async (system) => {
   const server = createServer();
   const port = await new Promise<number>((resolve) =>
     server.listen(0, '127.0.0.1', () => {
@@ -65,6 +65,13 @@ it('a port that somebody listens on is not free, and is when he is gone', async 
       resolve(typeof address === 'object' && address ? address.port : 0);
     }),
   );
+  if (system === 'allows') {
+    const bind = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, _, bound) {
+      bound?.();
+      return this;
+    });
+    onTestFinished(() => bind.mockRestore());
+  }
   expect(await portIsFree(port)).toBe(false);
   await new Promise((resolve) => server.close(resolve));
   expect(await portIsFree(port)).toBe(true);

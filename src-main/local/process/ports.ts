@@ -1,4 +1,4 @@
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { Failure } from '../../base/failure';
 
 /** etcd's default: a first cluster of one node gets the well-known ports. */
@@ -8,6 +8,8 @@ const FIRST_PORT = 2379;
  * that very port as its own, and so keep the server from coming back.
  */
 const LAST_PORT = 32_767;
+/** On loopback a listener accepts at once. Some firewalls drop a connect to a closed port instead of refusing it. Milliseconds. */
+const ACCEPTS_WITHIN_MS = 300;
 
 export interface PortQuestion {
   /** The number of consecutive ports. */
@@ -74,8 +76,26 @@ export function consecutive(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, index) => first + index);
 }
 
-/** Whether a port of 127.0.0.1 is free, tested by binding it for an instant. */
-export function portIsFree(port: number): Promise<boolean> {
+/**
+ * Whether a port of 127.0.0.1 is free: it can be bound, and nobody accepts a connection there. macOS and Windows allow the bind
+ * while another program, such as Docker, listens on 0.0.0.0.
+ */
+export async function portIsFree(port: number): Promise<boolean> {
+  return (await canBind(port)) && !(await isAccepting(port));
+}
+
+function isAccepting(port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ port, host: '127.0.0.1', timeout: ACCEPTS_WITHIN_MS });
+    const answer = (accepted: boolean) => () => {
+      socket.destroy();
+      resolve(accepted);
+    };
+    socket.once('connect', answer(true)).once('error', answer(false)).once('timeout', answer(false));
+  });
+}
+
+function canBind(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer();
     server.once('error', () => resolve(false));
