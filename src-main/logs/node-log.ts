@@ -13,7 +13,7 @@ import { LineSplitter } from './line-splitter';
 import type { LogRecord } from './record';
 import { parseLogLine } from './record';
 import { countLines, TailFile } from './tail-file';
-import { watchFile } from './watch-file';
+import { type FileWatch, watchFile } from './watch-file';
 
 export interface NodeLogOptions {
   readonly file: string;
@@ -47,6 +47,7 @@ export class NodeLog implements Disposable {
   readonly #capacity: number;
   readonly #store = new DisposableStore();
   readonly #tailFile: TailFile;
+  readonly #watch: FileWatch;
   readonly #splitter = new LineSplitter(MAX_LINE_BYTES);
   readonly #recordListeners = new Listeners<[record: LogRow]>();
   readonly #changeListeners = new Listeners();
@@ -73,7 +74,12 @@ export class NodeLog implements Disposable {
     this.#store.defer(() => this.#tailFile.close());
     this.#store.defer(() => this.#counting ?? undefined);
     this.#store.defer(() => this.#reading ?? undefined);
-    this.#store.add(watchFile(file, () => void this.flush()));
+    this.#watch = this.#store.add(watchFile(file, () => void this.flush()));
+  }
+
+  /** Says whether the node has a process that writes the file. See `FileWatch`. */
+  expectLines(expected: boolean): void {
+    this.#watch.expectAppends(expected);
   }
 
   /** `seq` of the first line held. */

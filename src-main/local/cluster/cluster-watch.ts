@@ -125,7 +125,9 @@ export class ClusterWatch implements Disposable {
   nodesChanged(): void {
     // Nodes that are kept running may outlive this watch.
     if (this.#store.disposed) return;
-    for (const node of this.#nodes) if (node.lives) this.log(node);
+    const living = this.#nodes.filter(({ lives }) => lives);
+    for (const node of living) this.log(node);
+    for (const [name, log] of this.#logs) log.expectLines(living.some((node) => node.name === name));
     const paused = this.#nodes.filter((node) => node.process?.pausedSince);
     if (paused.some((node) => !this.#paused.includes(node))) this.observer.expectChange();
     this.#paused = paused;

@@ -1,5 +1,5 @@
 import { type Failure, isFailure } from '../../base/failure';
-import { pause } from '../../base/live';
+import { pause, waitAtMost } from '../../base/live';
 import type { ClusterLinks } from '../links/cluster-links';
 import type { Membership } from '../membership/membership';
 import type { LocalNode } from '../node/node';
@@ -124,10 +124,13 @@ export class Runner {
   }
 
   /** A leader gets the time to hand over to the nodes that go on. Killed earlier, it would leave them waiting for a timeout. */
-  stopOne(node: LocalNode): Promise<void> {
-    const { nodes, record } = this.#cluster;
+  async stopOne(node: LocalNode): Promise<void> {
+    const { nodes, record, membership } = this.#cluster;
     const hasSuccessor = nodes.some((other) => other !== node && other.serves);
-    return this.stop([node], hasSuccessor ? drainMs(record().tuning.electionMs) : 0);
+    const handOverMs = hasSuccessor ? drainMs(record().tuning.electionMs) : 0;
+    // Windows has no SIGTERM, so etcd ends before it can hand over by itself. If the members refuse, the node still stops.
+    if (process.platform === 'win32') await waitAtMost(membership.handOver(node), handOverMs);
+    await this.stop([node], handOverMs);
   }
 
   /** Sends SIGKILL, unless the node has already ended. */

@@ -350,7 +350,7 @@ export class Membership {
       if (member) {
         await this.#refuseNeeded(node, members);
         await check?.(members, channel.endpoint);
-        await this.#handOver(member);
+        await this.handOver(node);
         await proposal.attempt(this.#removeMember(channel, member));
       } else if (wasRemoved) await check?.(members, channel.endpoint);
       retireCopies(this.#cluster.nodes);
@@ -365,13 +365,12 @@ export class Membership {
     this.#cluster.did({ words: ['member', 'remove'], args: [hexId(ID)] });
   }
 
-  /** A leader that is to leave lets another one lead first: else the members would elect one only after a timeout. */
-  async #handOver({ ID }: NamedMember): Promise<void> {
-    if (this.#cluster.observer().state.value.leader?.memberId !== hexId(ID)) return;
-    const next = this.#cluster.nodes.find((node) => {
-      const status = this.#members.row(node)?.status;
-      return node.serves && status?.isLearner === false && status.memberId !== hexId(ID);
-    });
+  /** If the node leads, lets another voter lead. Without that, the members miss it only after a timeout. Throws as `lead`. */
+  async handOver(leaving: LocalNode): Promise<void> {
+    if (this.#cluster.observer().state.value.leader?.name !== leaving.name) return;
+    const next = this.#cluster.nodes.find(
+      (node) => node !== leaving && node.serves && this.#members.row(node)?.status?.isLearner === false,
+    );
     if (!next) return;
     const serving = this.#cluster.nodes.filter(({ serves }) => serves);
     await this.lead(next);
