@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ArchiveReason } from '@shared/contract/base/reasons';
 import { Failure } from '../base/failure';
@@ -6,6 +6,7 @@ import { assertFolderIsOurs } from '../base/files/own-folder';
 import { PRIVATE_FOLDER } from '../base/files/modes';
 import type { JobReport } from '../jobs/running-job';
 import { withFileFailures } from '../base/files/file-failure';
+import { renamePath } from '../base/files/rename';
 import type { Network } from './download';
 import { downloadFile, downloadText, isThere } from './download';
 import type { Prober } from './probe';
@@ -69,7 +70,7 @@ export async function installRelease(
 /** Renames a version out of view, then deletes it. Throws NOT_PERMITTED. */
 export async function removeVersion(folder: string, home: string): Promise<void> {
   await inStaging(folder, (staging) =>
-    withFileFailures(home, 'delete', () => rename(home, join(staging, 'removed'))),
+    withFileFailures(home, 'delete', () => renamePath(home, join(staging, 'removed'))),
   );
 }
 
@@ -138,8 +139,8 @@ async function checkVersion({ release, target, prober }: InstallOptions, program
 /** What is in its place does not work, otherwise nothing would have been downloaded. */
 async function putInPlace(programs: string, home: string, staging: string): Promise<void> {
   await withFileFailures(home, 'write', async () => {
-    await rename(home, join(staging, 'replaced')).catch(() => undefined);
-    await rename(programs, home);
+    await renamePath(home, join(staging, 'replaced')).catch(() => undefined);
+    await renamePath(programs, home);
   });
 }
 

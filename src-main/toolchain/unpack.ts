@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { constants, createReadStream, createWriteStream } from 'node:fs';
-import { chmod, mkdir, rename, rm } from 'node:fs/promises';
+import { chmod, mkdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
@@ -11,6 +11,7 @@ import type { ArchiveReason } from '@shared/contract/base/reasons';
 import { errorText, Failure, systemErrorCode } from '../base/failure';
 import { fileFailure } from '../base/files/file-failure';
 import { truncated } from '../base/bytes/truncate';
+import { renamePath } from '../base/files/rename';
 import { headerOf, wrongArchitecture } from './probe';
 import type { Release } from './release';
 import type { Target } from './target';
@@ -205,7 +206,7 @@ async function untar(
     for (const entry of begun) if (entry.blockRemain > 0) entry.end();
   }
   if (refusals.length > 0) throw refusals[0];
-  for (const [name, path] of taken) await rename(join(raw, path), join(folder, name));
+  for (const [name, path] of taken) await renamePath(join(raw, path), join(folder, name));
   await rm(raw, { recursive: true });
   return [...taken.keys()];
 }

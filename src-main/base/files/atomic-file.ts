@@ -1,7 +1,8 @@
-import { closeSync, fsyncSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, fsyncSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { openRegularSync } from './regular-file';
 import { PRIVATE_FILE } from './modes';
+import { renamePathSync } from './rename';
 
 /**
  * Replaces the content of `file` with `text`, readable by its user only. After a crash or on a full disk the file
@@ -19,7 +20,7 @@ export function writeAtomically(file: string, text: string): void {
     } finally {
       closeSync(handle);
     }
-    renameSync(temporary, file);
+    renamePathSync(temporary, file);
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;

@@ -1,9 +1,10 @@
-import { appendFileSync, closeSync, constants, mkdirSync, openSync, renameSync, statSync } from 'node:fs';
+import { appendFileSync, closeSync, constants, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Log, LogFields } from '../log';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from './modes';
 import { fileFailure } from './file-failure';
 import { assertFolderIsOurs } from './own-folder';
+import { renamePathSync } from './rename';
 
 /** The log takes at most twice this size, in two files. */
 const MAX_BYTES = 4 * 1024 * 1024;
@@ -26,7 +27,7 @@ export function fileLog(file: string, maxBytes = MAX_BYTES): Log {
       const line = `${JSON.stringify(entry, (_, value: unknown) => cut(value))}\n`;
       const size = Buffer.byteLength(line);
       if (bytes > 0 && bytes + size > maxBytes) {
-        renameSync(file, `${file}.1`);
+        renamePathSync(file, `${file}.1`);
         bytes = 0;
       }
       const descriptor = openSync(file, APPEND, PRIVATE_FILE);

@@ -1,10 +1,11 @@
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { removeUnfinished, writeAtomically } from './atomic-file';
 import { readRegularSync } from './regular-file';
 import { errorText, Failure, isFailure } from '../failure';
 import { fileFailure } from './file-failure';
 import type { FileFormat, Reading } from './file-format';
 import type { Log } from '../log';
+import { renamePathSync } from './rename';
 
 export interface StoredFileOptions<T extends object> {
   readonly path: string;
@@ -130,7 +131,7 @@ function setAside(options: StoredFileOptions<object>, detail: string): Failure<'
   const { path, what, log } = options;
   const aside = asideOf(options, 'broken');
   try {
-    renameSync(path, aside);
+    renamePathSync(path, aside);
   } catch (error) {
     throw fileFailure(error, path, `write-${what}`);
   }

@@ -1,10 +1,11 @@
 import { lstatSync, mkdirSync } from 'node:fs';
-import { cp, rename, rm } from 'node:fs/promises';
+import { cp, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { Failure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { assertFolderIsOurs } from '../../base/files/own-folder';
 import { PRIVATE_FOLDER } from '../../base/files/modes';
+import { renamePath } from '../../base/files/rename';
 
 /** Whether nothing is at that path. A path that cannot be checked does not count as gone. */
 export function isGone(folder: string): boolean {
@@ -53,7 +54,7 @@ export function unfinishedOf(folder: string): string {
 /** Renames a folder. */
 export async function move(from: string, to: string): Promise<void> {
   try {
-    await rename(from, to);
+    await renamePath(from, to);
   } catch (error) {
     throw fileFailure(error, from, 'write');
   }

@@ -1,8 +1,9 @@
-import { closeSync, fstatSync, readSync, renameSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { closeSync, fstatSync, readSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { assertFolderIsOurs } from '../../base/files/own-folder';
 import { openRegularSync } from '../../base/files/regular-file';
 import { PRIVATE_FILE } from '../../base/files/modes';
 import { fileFailure } from '../../base/files/file-failure';
+import { renamePathSync } from '../../base/files/rename';
 import { parseLogLine } from '../../logs/record';
 
 /** A log larger than this is rotated before the next run; one old file is kept. Bytes. */
@@ -125,5 +126,6 @@ function withFile<T>(file: string, use: 'read' | 'append' | 'replace', work: (de
 }
 
 function rotate(file: string): void {
-  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > ROTATE_BYTES) renameSync(file, `${file}.1`);
+  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > ROTATE_BYTES)
+    renamePathSync(file, `${file}.1`);
 }

@@ -57,22 +57,25 @@ describe('ports that were asked for', () => {
   });
 });
 
-it.each(['refuses', 'allows'])('a port with a listener is not free where the system %s a second bind', async (system) => {
-  const server = createServer();
-  const port = await new Promise<number>((resolve) =>
-    server.listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      resolve(typeof address === 'object' && address ? address.port : 0);
-    }),
-  );
-  if (system === 'allows') {
-    const bind = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, _, bound) {
-      bound?.();
-      return this;
-    });
-    onTestFinished(() => bind.mockRestore());
-  }
-  expect(await portIsFree(port)).toBe(false);
-  await new Promise((resolve) => server.close(resolve));
-  expect(await portIsFree(port)).toBe(true);
-});
+it.each(['refuses', 'allows'])(
+  'a port with a listener is not free where the system %s a second bind',
+  async (system) => {
+    const server = createServer();
+    const port = await new Promise<number>((resolve) =>
+      server.listen(0, '127.0.0.1', () => {
+        const address = server.address();
+        resolve(typeof address === 'object' && address ? address.port : 0);
+      }),
+    );
+    if (system === 'allows') {
+      const bind = vi.spyOn(Server.prototype, 'listen').mockImplementation(function (this: Server, _, bound) {
+        bound?.();
+        return this;
+      });
+      onTestFinished(() => bind.mockRestore());
+    }
+    expect(await portIsFree(port)).toBe(false);
+    await new Promise((resolve) => server.close(resolve));
+    expect(await portIsFree(port)).toBe(true);
+  },
+);

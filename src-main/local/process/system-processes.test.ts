@@ -15,7 +15,12 @@ beforeEach(() => {
 
 it('Windows’ table has paths whole, although PowerShell writes the OEM code page', async () => {
   const all = ['C:\\Users\\José\\etcd.exe', '--data-dir=C:\\Users\\José\\数据'];
-  const row = { ProcessId: 7, ExecutablePath: all[0], CommandLine: all.join(' '), Start: '2026-11-23T17:16:50Z' };
+  const row = {
+    ProcessId: 7,
+    ExecutablePath: all[0],
+    CommandLine: all.join(' '),
+    Start: '2026-11-23T17:16:50Z',
+  };
   standInProgram(
     folder,
     'powershell',

@@ -1,5 +1,5 @@
 import type { Dirent } from 'node:fs';
-import { mkdir, readdir, readlink, realpath, rename, rm, rmdir, stat } from 'node:fs/promises';
+import { mkdir, readdir, readlink, realpath, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { RecordProblem } from '@shared/contract/local';
 import { errorText, systemErrorCode } from '../../base/failure';
@@ -11,6 +11,7 @@ import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/files/modes';
 import { refuseGoneCluster } from '../data/folders';
 import { CLUSTER_ID, type ClusterRecord, recordFormat } from './record';
 import { fileFailure, withFileFailures } from '../../base/files/file-failure';
+import { renamePath } from '../../base/files/rename';
 
 const FILE = 'cluster.json';
 /** What is written before it takes the place of the record. */
@@ -110,7 +111,7 @@ export class RecordStore {
       } finally {
         await handle.close();
       }
-      await rename(temporary, file);
+      await renamePath(temporary, file);
       this.#known.set(record.id, text);
     } catch (error) {
       throw fileFailure(error, file, 'write');
@@ -126,7 +127,7 @@ export class RecordStore {
     const doomed = join(dirname(folder), `${DELETED}${basename(folder)}`);
     try {
       assertFolderIsOurs(folder);
-      await rename(folder, doomed);
+      await renamePath(folder, doomed);
     } catch (error) {
       if (systemErrorCode(error) === 'ENOENT') return;
       throw fileFailure(error, folder, 'delete');

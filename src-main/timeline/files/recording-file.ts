@@ -1,4 +1,4 @@
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import {
   type ClientNews,
   clientSample,
@@ -22,6 +22,7 @@ import { FileFormat } from '../../base/files/file-format';
 import { openRegular } from '../../base/files/regular-file';
 import { sortedInSlices } from '../../base/scheduling/slices';
 import { PRIVATE_FILE } from '../../base/files/modes';
+import { renamePath } from '../../base/files/rename';
 import { fieldsText, type LogRecord } from '../../logs/record';
 import { type Chunks, eachLine, MAX_LINE_LENGTH } from './each-line';
 
@@ -83,7 +84,7 @@ export function writeRecording(path: string, content: Content): Promise<void> {
       await file.writeFile(`${END}\n`);
       await file.sync();
       await file.close();
-      await rename(unfinished, path);
+      await renamePath(unfinished, path);
     } finally {
       await file.close();
       await rm(unfinished, { force: true });
