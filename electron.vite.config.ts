@@ -49,20 +49,9 @@ export default defineConfig({
     resolve: { alias: shared },
     build: {
       target: 'node20',
-      // A sandboxed preload can load no other file, and each thread loads only what it needs.
-      isolatedEntries: true,
+      externalizeDeps: false,
       rolldownOptions: {
-        // The threads stand here, because among the engine's parts they would load most of them.
-        input: {
-          preload: resolve('src-main/desktop/preload.ts'),
-          links: resolve('src-main/local/links/thread.ts'),
-          search: resolve('src-main/keys/search/thread.ts'),
-          workload: resolve('src-main/workload/thread.ts'),
-          values: resolve('src-main/values/thread.ts'),
-          'isolated-worker': resolve('src-main/base/programs/isolated-worker-process.ts'),
-          playground: resolve('src-main/patterns/client/process.ts'),
-          schema: resolve('src-main/patterns/config/process.ts'),
-        },
+        input: { preload: resolve('src-main/desktop/preload.ts') },
         output: { format: 'cjs', entryFileNames: '[name].js' },
       },
     },

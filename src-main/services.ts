@@ -10,6 +10,7 @@ import { PerConnection } from './base/per-connection';
 import { Connections, type LocalConnections } from './connections/connections';
 import { type Etcdctl, etcdctlFor } from './connections/etcdctl-choice';
 import { RemoteConnections } from './connections/remotes';
+import { launchLookupsWith } from './etcd/client/dials/lookups';
 import { CommandLog } from './etcdctl/command-log';
 import { Jobs } from './jobs/jobs';
 import { UnfinishedJobs } from './jobs/unfinished-jobs';
@@ -62,6 +63,8 @@ export async function openServices(
   parts: DisposableStore,
 ): Promise<EngineServices> {
   const { dataFolder, settings, host, log } = options;
+  const { launcher } = host;
+  launchLookupsWith(launcher);
   const etcdPaths = new LiveValue<readonly string[]>(settings.state.value.etcdPaths);
   parts.add(
     settings.state.onChange(() => {
@@ -86,10 +89,8 @@ export async function openServices(
   const commands = new CommandLog({
     endpointsOf: (id) => remotes.state.value.connections.find((each) => each.id === id)?.endpoints,
   });
-  const linkThread = host.threads === null ? null : join(host.threads, 'links.js');
-  const clusters = parts.add(
-    await LocalClusters.open({ folder, toolchain, users, refreshMs, linkThread, commands, log }),
-  );
+  const local = { folder, toolchain, users, refreshMs, launcher, commands, log };
+  const clusters = parts.add(await LocalClusters.open({ ...local, linkThread: launcher.script('links') }));
   const clients = parts.add(new LocalClients(clusters.state, (cluster) => clusters.observer(cluster), log));
   const remotes = parts.add(
     new RemoteConnections({
@@ -112,7 +113,7 @@ export async function openServices(
     remotes,
     connections,
     values: parts.add(
-      new Values({ threads: host.threads, messageOf: (to, key) => bindings.messageOf(to, key) }),
+      new Values({ launcher, messageOf: (to, key) => bindings.messageOf(to, key) }),
     ),
     bindings,
     timelines,

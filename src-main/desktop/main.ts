@@ -15,6 +15,7 @@ import { type Log, withRateLimit } from '../base/log';
 import { readStaticFiles } from '../base/host/static-files';
 import { startupErrorText } from '../base/host/startup-error';
 import { logUncaughtErrors } from '../base/host/uncaught-errors';
+import { launcherBeside } from '../base/programs/launcher';
 import { disposeWhenStarted, startEngine } from '../engine';
 import { SettingsStore } from '../settings/settings';
 import { guardSession, openExternal, refuseDictionaries } from './guards';
@@ -103,7 +104,7 @@ function capabilities() {
     version,
     openFolder,
     pickFile,
-    threads: join(__dirname, '..', 'preload'),
+    launcher: launcherBeside(__dirname),
     terminal: true,
     secrets: systemSecrets(),
   } as const;

@@ -16,7 +16,7 @@ interface Needs {
   readonly patterns: PerConnection<Patterns>;
   readonly connections: Pick<Connections, 'client'>;
   readonly commands: Recorder;
-  readonly host: Pick<HostCapabilities, 'threads'>;
+  readonly host: Pick<HostCapabilities, 'launcher'>;
 }
 
 /** Registers the area of the four patterns. */
@@ -40,7 +40,7 @@ export function patternsArea({ patterns, connections, commands, host }: Needs, o
         client: connections.client(input.connection),
         commands,
         lease,
-        threads: host.threads,
+        launcher: host.launcher,
         unsent: signal,
       });
     }),

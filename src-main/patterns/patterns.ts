@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type Pattern, patternNames, type PlaygroundsState } from '@shared/contract/playground';
 import { Failure } from '../base/failure';
@@ -19,7 +18,7 @@ const [REMOVAL_MS, HASTY_REMOVAL_MS] = [5000, 500];
 interface Needs {
   readonly connections: Pick<Connections, 'client' | 'access' | 'members'>;
   readonly timelines: Pick<Timelines, 'of'>;
-  readonly host: Pick<HostCapabilities, 'threads'>;
+  readonly host: Pick<HostCapabilities, 'launcher'>;
   readonly log: Log;
 }
 
@@ -89,7 +88,6 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
 
   async #start(pattern: Pattern): Promise<void> {
     const { connections, timelines, host, log } = this.#needs;
-    if (host.threads === null) throw new Error('playgrounds need a build');
     const client = connections.client(this.#connection);
     const accessNow = () => connections.access(this.#connection);
     const needs = {
@@ -99,7 +97,7 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
       members: connections.members(this.#connection),
       timeline: timelines.of(this.#connection),
       sites: this.sites,
-      program: join(host.threads, 'playground.js'),
+      launcher: host.launcher,
       log,
       changed: () => this.#listeners.emit(),
       outdated: () => {

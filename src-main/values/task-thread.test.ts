@@ -1,18 +1,17 @@
-import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
+import { launcherWith } from './launcher.fixture';
 import { TaskThread } from './task-thread';
-import { threadsWith } from './threads.fixture';
 
 const NEVER = 3_600_000;
 
 /** A thread that runs the text of each task as a script, and answers with its result. */
 async function threadWith(limits: { task: number; abandoned: number; idle: number }) {
-  const threads = await threadsWith(
+  const launcher = await launcherWith(
     `const { parentPort } = require('node:worker_threads');
      parentPort.on('message', ([, { text }]) => parentPort.postMessage(eval(text)));`,
   );
-  const thread = new TaskThread(join(threads, 'values.js'), limits);
+  const thread = new TaskThread(launcher, limits);
   onTestFinished(() => thread.dispose());
   return (text: string, signal?: AbortSignal) => thread.run('check', { language: 'yaml', text }, signal);
 }

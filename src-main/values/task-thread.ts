@@ -1,3 +1,4 @@
+import type { Launcher } from '../base/programs/launcher';
 import { LazyThread } from '../base/programs/lazy-thread';
 import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 
@@ -16,14 +17,13 @@ const LIMITS: Partial<Record<TaskName, number>> = {
 export class TaskThread {
   readonly #thread: LazyThread;
 
-  constructor(...[file, limits]: ConstructorParameters<typeof LazyThread>) {
-    this.#thread = new LazyThread(file, limits);
+  constructor(launcher: Launcher, limits?: ConstructorParameters<typeof LazyThread>[2]) {
+    this.#thread = new LazyThread(launcher, 'values', limits);
   }
 
   /** VALUE_TOO_COMPLEX when the task runs out of time or memory. */
   run<N extends TaskName>(name: N, input: TaskInput<N>, signal?: AbortSignal): Promise<TaskOutput<N>> {
-    const here = async (): Promise<TaskOutput<N>> => (await import('./decoding/tasks')).runTask(name, input);
-    return this.#thread.run([name, input], here, signal, LIMITS[name]);
+    return this.#thread.run([name, input], signal, LIMITS[name]);
   }
 
   dispose(): Promise<void> {

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
-import { threadsWith } from './threads.fixture';
+import { launcher, launcherWith } from './launcher.fixture';
 import { Values } from './values';
 
 const connection = { kind: 'local', cluster: 'test' } as const;
@@ -8,12 +8,12 @@ const pairOf = (value: Buffer) => ({ key: Buffer.from('key'), value });
 
 /** Values whose thread answers with the name of its task, and ends at a value that starts with 0xff. */
 async function openValues(): Promise<Values> {
-  const threads = await threadsWith(
+  const own = await launcherWith(
     `const { parentPort } = require('node:worker_threads');
      parentPort.on('message', ([name, input]) =>
        parentPort.postMessage((input.subjects ?? input).map(({ value }) => (value[0] === 0xff ? process.exit() : name))));`,
   );
-  const values = new Values({ threads, messageOf: () => null });
+  const values = new Values({ launcher: own, messageOf: () => null });
   onTestFinished(() => values.dispose());
   return values;
 }
@@ -34,7 +34,7 @@ it('the fields of a large value are read in the thread', async () => {
 });
 
 it('the tickets of the latest texts work once', async () => {
-  const values = new Values({ threads: null, messageOf: () => null });
+  const values = new Values({ launcher, messageOf: () => null });
   onTestFinished(() => values.dispose());
   const text = pairOf(Buffer.from(Buffer.from('{"a": "some JSON"}').toString('base64')));
   const sent = await Promise.all(Array.from({ length: 17 }, () => values.ahead(connection, text)));
@@ -45,7 +45,7 @@ it('the tickets of the latest texts work once', async () => {
 });
 
 it('values that inflate are decoded a few at a time, and other lists get their turn', async () => {
-  const values = new Values({ threads: null, messageOf: () => null });
+  const values = new Values({ launcher, messageOf: () => null });
   onTestFinished(() => values.dispose());
   const [plain, bomb] = [pairOf(Buffer.from('a b')), pairOf(gzipSync(Buffer.alloc(9e6, 'x ')))];
   const pairs = [plain, bomb, bomb, plain, bomb];

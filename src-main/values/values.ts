@@ -1,6 +1,5 @@
 import { isUtf8 } from 'node:buffer';
 import { randomUUID } from 'node:crypto';
-import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { CompiledSchema, SchemaFile } from '@shared/contract/schemas';
 import {
@@ -16,6 +15,7 @@ import {
 import { isPlainText } from '@shared/values/plain';
 import { asBuffer } from '../base/bytes/buffer';
 import { Failure, isFailure } from '../base/failure';
+import type { Launcher } from '../base/programs/launcher';
 import { EventLoopYielder } from '../base/scheduling/slices';
 import { maskedValue } from '../base/secrets/verdict';
 import type { Extent, Subject, TaskInput } from './decoding/tasks';
@@ -45,8 +45,7 @@ interface Reading<T> {
 }
 
 export interface ValuesOptions {
-  /** The folder of the built threads; null for tests. */
-  readonly threads: string | null;
+  readonly launcher: Launcher;
   readonly messageOf: (connection: ConnectionRef, key: Uint8Array) => BoundMessage | null;
 }
 
@@ -68,10 +67,9 @@ export class Values {
   readonly #messageOf: ValuesOptions['messageOf'];
   readonly #sent = new Map<string, Asked & Extent>();
 
-  constructor({ threads, messageOf }: ValuesOptions) {
-    const file = threads === null ? null : join(threads, 'values.js');
-    this.#editor = new TaskThread(file);
-    this.#lists = new TaskThread(file);
+  constructor({ launcher, messageOf }: ValuesOptions) {
+    this.#editor = new TaskThread(launcher);
+    this.#lists = new TaskThread(launcher);
     this.#messageOf = messageOf;
   }
 

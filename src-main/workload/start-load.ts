@@ -1,8 +1,7 @@
-import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import type { WorkloadCheck, WorkloadEnd } from '@shared/contract/workload';
 import { errorText } from '../base/failure';
 import type { Log } from '../base/log';
-import { serveLoad } from './load';
+import type { Launcher } from '../base/programs/launcher';
 import type { WorkloadSpec, Progress, WorkloadReport } from './protocol';
 
 export interface Ended {
@@ -23,8 +22,7 @@ export interface RunningLoad {
 }
 
 export interface LoadOptions {
-  /** The built worker script. Tests pass null to run the workload in this thread. */
-  readonly thread: string | null;
+  readonly launcher: Launcher;
   readonly log: Log;
   readonly tell: (progress: Progress) => void;
 }
@@ -33,19 +31,16 @@ export interface LoadOptions {
 const resourceLimits = { maxYoungGenerationSizeMb: 6 };
 
 /** Runs a workload in a thread of its own. */
-export function startLoad(spec: WorkloadSpec, { thread, log, tell }: LoadOptions): RunningLoad {
-  const worker = thread === null ? inProcessPort() : new Worker(thread, { resourceLimits });
-  const close = () => {
-    if (worker instanceof Worker) void worker.terminate();
-    else worker.close();
-  };
+export function startLoad(spec: WorkloadSpec, { launcher, log, tell }: LoadOptions): RunningLoad {
+  const worker = launcher.thread('workload', resourceLimits);
+  const close = () => void worker.terminate();
   const ended = new Promise<Ended>((resolve) => {
     worker.on('message', (report: WorkloadReport) => {
       tell(report);
       if (report.kind === 'ended') resolve(report);
     });
     worker.on('error', (error: unknown) => log.error('a workload failed', { reason: errorText(error) }));
-    worker.on(worker instanceof Worker ? 'exit' : 'close', () =>
+    worker.on('exit', () =>
       resolve({ why: { kind: 'crashed' }, check: null }),
     );
   });
@@ -57,10 +52,4 @@ export function startLoad(spec: WorkloadSpec, { thread, log, tell }: LoadOptions
     kill: close,
     ended,
   };
-}
-
-function inProcessPort(): MessagePort {
-  const { port1, port2 } = new MessageChannel();
-  serveLoad(port2);
-  return port1;
 }

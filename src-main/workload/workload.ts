@@ -6,6 +6,7 @@ import { Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
+import type { Launcher } from '../base/programs/launcher';
 import { clockRollback } from '../base/scheduling/clock-rollback';
 import { grantLease, revokeLease } from '../etcd/calls/lease';
 import type { EtcdClient } from '../etcd/client/client';
@@ -34,8 +35,7 @@ export interface WorkloadNeeds {
   readonly timeline: Pick<Timeline, 'add' | 'addClients'>;
   /** Where histories are kept. */
   readonly folder: string;
-  /** The built thread; null to run in this one, for tests. */
-  readonly thread: string | null;
+  readonly launcher: Launcher;
   readonly log: Log;
 }
 
@@ -109,7 +109,7 @@ export class Workload implements Disposable {
 
   #run(spec: WorkloadSpec, client: EtcdClient): void {
     const { id, plan, history } = spec;
-    const { thread, log, timeline } = this.#needs;
+    const { launcher, log, timeline } = this.#needs;
     const startedAt = new Date().toISOString();
     this.#state.value = {
       run: { id, plan, startedAt, phase: { kind: 'running' }, figures: null, history },
@@ -120,7 +120,7 @@ export class Workload implements Disposable {
       this.#tell({ figures });
     };
     this.#mark({ kind: 'load-starts' });
-    const load = startLoad(spec, { thread, log, tell });
+    const load = startLoad(spec, { launcher, log, tell });
     this.#load = load;
     const redirects = client.onRedirect(() => {
       if (spec.running) load.setRunning(client.endpoints);

@@ -14,7 +14,7 @@ interface Needs {
   readonly clusters: Pick<LocalClusters, 'state'>;
   readonly timelines: Pick<Timelines, 'of'>;
   readonly dataFolder: string;
-  readonly host: Pick<HostCapabilities, 'threads'>;
+  readonly host: Pick<HostCapabilities, 'launcher'>;
   readonly log: Log;
 }
 
@@ -32,7 +32,7 @@ export function openWorkloads({ connections, clusters, timelines, dataFolder, ho
       quota: () => quotaOf(tuningOf(connection) ?? defaultTuning),
       timeline: timelines.of(connection),
       folder: join(dataFolder, 'workloads'),
-      thread: host.threads === null ? null : join(host.threads, 'workload.js'),
+      launcher: host.launcher,
       log,
     });
   return new PerConnection(make, Infinity);

@@ -8,6 +8,7 @@ import { silentLog } from '../../src-main/base/log';
 import { type Engine, startEngine } from '../../src-main/engine';
 import { SettingsStore } from '../../src-main/settings/settings';
 import { firstEtcd, startCluster, type TestCluster } from '../support/etcd/etcd';
+import { launcher } from '../support/launcher';
 import { freePorts } from '../support/ports';
 import { type Client, type Served, transports } from './transports';
 
@@ -41,7 +42,7 @@ describe.each(transports)('connections over %s', (_name, serve) => {
       version: '1',
       openFolder: null,
       pickFile: null,
-      threads: null,
+      launcher,
       terminal: false,
       secrets,
     } as const;

@@ -8,6 +8,7 @@ import { startEngine } from '../../src-main/engine';
 import { SettingsStore } from '../../src-main/settings/settings';
 import { processesWith } from '../support/app/leaks';
 import { firstEtcd } from '../support/etcd/etcd';
+import { launcher } from '../support/launcher';
 import { freePorts } from '../support/ports';
 import { ReleaseServer } from '../support/release-server';
 import { until } from '../support/until';
@@ -23,7 +24,7 @@ while :; do sleep 0.1; done
 /** A host that offers a terminal and nothing else. */
 function hostOf() {
   const secrets = () => Promise.resolve(null);
-  const capabilities = { openFolder: null, pickFile: null, threads: null, terminal: true, secrets };
+  const capabilities = { openFolder: null, pickFile: null, launcher, terminal: true, secrets };
   return { kind: 'serve', version: '1', ...capabilities } as const;
 }
 

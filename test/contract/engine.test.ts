@@ -7,6 +7,7 @@ import { silentLog } from '../../src-main/base/log';
 import { type Engine, startEngine } from '../../src-main/engine';
 import { defaultSettings, SettingsStore } from '../../src-main/settings/settings';
 import { firstEtcd } from '../support/etcd/etcd';
+import { launcher } from '../support/launcher';
 import { moveFirstPort } from '../support/ports';
 import { until } from '../support/until';
 import { type Client, type Served, transports } from './transports';
@@ -50,7 +51,7 @@ describe.each(transports)('a real engine over %s', (_name, serve) => {
       version: '1.2.3',
       openFolder,
       pickFile,
-      threads: null,
+      launcher,
       terminal: false,
       secrets,
     } as const;

@@ -7,6 +7,7 @@ import { silentLog } from '../../src-main/base/log';
 import { type Engine, startEngine } from '../../src-main/engine';
 import { SettingsStore } from '../../src-main/settings/settings';
 import { firstEtcd } from '../support/etcd/etcd';
+import { launcher } from '../support/launcher';
 import { moveFirstPort } from '../support/ports';
 import { until } from '../support/until';
 import { type Client, type Served, transports } from './transports';
@@ -20,7 +21,7 @@ async function startOne(folder: string, terminal: boolean): Promise<Engine> {
     version: '1',
     openFolder: null,
     pickFile: null,
-    threads: null,
+    launcher,
     terminal,
     secrets,
   } as const;

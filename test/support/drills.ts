@@ -15,19 +15,15 @@ import { SettingsStore } from '../../src-main/settings/settings';
 import type { EtcdFolder } from './etcd/etcd';
 import { clusterOf, LocalFixture } from './local-clusters';
 
-/**
- * Runs `use` with the engine's services in a folder of its own, and proves afterwards that no process is left. `isBuilt` takes threads
- * from the last build, and so do the clients of playgrounds.
- */
+/** Runs `use` with the engine's services in a folder of its own, and proves afterwards that no process is left. */
 export async function withServices(
   etcd: EtcdFolder,
   use: (services: EngineServices) => Promise<void>,
-  { isBuilt = false } = {},
 ): Promise<void> {
   const parts = new DisposableStore();
   try {
     const { folder } = parts.add(await LocalFixture.make(etcd));
-    const host = { ...headlessHost(resolve('out', 'main'), false), ...(!isBuilt && { threads: null }) };
+    const host = headlessHost(resolve('out', 'main'), false);
     await use(
       await openServices(
         {

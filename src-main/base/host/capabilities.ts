@@ -26,10 +26,8 @@ export interface HostCapabilities {
    * user cancels.
    */
   readonly pickFile: ((title: string) => Promise<string | null>) | null;
-  /** The folder of the built worker scripts. Null without a build; workers then run in the main thread. */
-  readonly threads: string | null;
   /** Starts the app's helper threads and processes. */
-  readonly launcher?: Launcher;
+  readonly launcher: Launcher;
   /** Whether windows may have a terminal. */
   readonly terminal: boolean;
   /** Null when the host has no secret store. */

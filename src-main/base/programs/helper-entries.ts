@@ -4,7 +4,7 @@ export const HELPER_ENTRIES = {
   links: 'src-main/local/links/thread.ts',
   lookup: 'src-main/etcd/client/dials/lookup-process.ts',
   playground: 'src-main/patterns/client/process.ts',
-  relay: 'src-main/local/links/relay-process.ts',
+  relay: 'src-main/local/relay/main.ts',
   schema: 'src-main/patterns/config/process.ts',
   search: 'src-main/keys/search/thread.ts',
   values: 'src-main/values/thread.ts',

@@ -1,10 +1,12 @@
-import { type ResourceLimits, Worker } from 'node:worker_threads';
+import type { ResourceLimits } from 'node:worker_threads';
+import type { HelperName } from './helper-entries';
 import type { WorkerMessage } from './isolated-worker';
+import { launcherBeside } from './launcher';
 
 // The process of a `IsolatedWorker`. Its main thread only passes messages on, so it notices at once when the app is gone.
 
-const [file = '', limits = '{}'] = process.argv.slice(2);
-const thread = new Worker(file, { resourceLimits: JSON.parse(limits) as ResourceLimits });
+const [name, limits = '{}'] = process.argv.slice(2);
+const thread = launcherBeside(__dirname).thread(name as HelperName, JSON.parse(limits) as ResourceLimits);
 
 /** Kills the process, because `process.exit` would wait for the thread. */
 const end = () => process.kill(process.pid, 'SIGKILL');

@@ -1,9 +1,8 @@
-import { type ChildProcess, type Serializable, spawn } from 'node:child_process';
+import type { ChildProcess, Serializable } from 'node:child_process';
 import { EventEmitter } from 'node:events';
-import { dirname, join } from 'node:path';
 import type { ResourceLimits } from 'node:worker_threads';
-import { isolatedStdio } from './isolated-stdio';
-import { runAsNodeEnvironment } from './as-node';
+import type { HelperName } from './helper-entries';
+import type { Launcher } from './launcher';
 
 /** What the process sends: an acknowledgement, a message from its thread, or the bug that ended it. */
 export type WorkerMessage =
@@ -21,15 +20,11 @@ export class IsolatedWorker extends EventEmitter {
   readonly #ended: Promise<unknown>;
   #hasReceived = false;
 
-  /** `isolated-worker-process.ts` is built as `isolated-worker.js`, in the same folder as `file`. */
-  constructor(file: string, { resourceLimits }: { readonly resourceLimits: ResourceLimits }) {
+  constructor(launcher: Launcher, name: HelperName, resourceLimits: ResourceLimits) {
     super();
-    const program = join(dirname(file), 'isolated-worker.js');
-    const child = spawn(process.execPath, [program, file, JSON.stringify(resourceLimits)], {
-      env: runAsNodeEnvironment(),
-      serialization: 'advanced',
-      stdio: isolatedStdio('ignore', 'ignore', 'ignore', 'ipc'),
-      windowsHide: true,
+    const child = launcher.process('isolated-worker', {
+      args: [name, JSON.stringify(resourceLimits)],
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
     });
     this.#child = child;
     child.on('error', (error) => this.emit('error', error));

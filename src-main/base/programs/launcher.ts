@@ -77,3 +77,8 @@ export class Launcher {
     });
   }
 }
+
+/** The launcher of the build that a program belongs to. `folder` is the `__dirname` of a host's or a helper's entry. */
+export function launcherBeside(folder: string): Launcher {
+  return new Launcher(join(folder, '..'));
+}

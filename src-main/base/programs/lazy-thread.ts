@@ -1,5 +1,7 @@
 import { Failure } from '../failure';
+import type { HelperName } from './helper-entries';
 import { IsolatedWorker } from './isolated-worker';
+import type { Launcher } from './launcher';
 
 /** Time limits for a task, for a task whose caller has cancelled, and for an idle worker. Milliseconds. */
 const LIMITS = { task: 30_000, abandoned: 500, idle: 120_000 };
@@ -7,35 +9,34 @@ const resourceLimits = { maxOldGenerationSizeMb: 1024 };
 
 /** Runs tasks one at a time in a `IsolatedWorker`, which starts with the first task and ends when it is idle. */
 export class LazyThread {
-  readonly #file: string | null;
+  readonly #launcher: Launcher;
+  readonly #name: HelperName;
   readonly #limits: typeof LIMITS;
   readonly #disposed = new AbortController();
   #worker: IsolatedWorker | null = null;
   #last: Promise<unknown> = Promise.resolve();
   #idle: NodeJS.Timeout | undefined;
 
-  /** `file` is the built worker script. Tests pass null to run tasks in this thread, without limits. */
-  constructor(file: string | null, limits = LIMITS) {
-    this.#file = file;
+  constructor(launcher: Launcher, name: HelperName, limits = LIMITS) {
+    this.#launcher = launcher;
+    this.#name = name;
     this.#limits = limits;
   }
 
   /**
-   * `work` is what the thread does with a task; it is called only without a thread. VALUE_TOO_COMPLEX when the task runs
-   * out of time or memory. The next one then gets a new thread, and so does a task whose thread was killed or frozen before it.
+   * VALUE_TOO_COMPLEX when the task runs out of time or memory. The next one then gets a new thread,
+   * and so does a task whose thread was killed or frozen before it.
    */
-  run<Task, T>(
-    task: Task,
-    work: (task: Task) => T | Promise<T>,
+  run<T>(
+    task: unknown,
     signal?: AbortSignal,
     limitMs = this.#limits.task,
   ): Promise<T> {
     const attempt = async (): Promise<T> => {
       signal?.throwIfAborted();
       this.#disposed.signal.throwIfAborted();
-      if (this.#file === null) return work(task);
       const used = this.#worker;
-      this.#worker ??= this.#start(this.#file);
+      this.#worker ??= this.#start();
       try {
         return await this.#ask<T>(this.#worker, task, limitMs, signal);
       } catch (error) {
@@ -50,8 +51,8 @@ export class LazyThread {
   }
 
   /** A thread that ends between two tasks is forgotten. */
-  #start(file: string): IsolatedWorker {
-    const worker = new IsolatedWorker(file, { resourceLimits });
+  #start(): IsolatedWorker {
+    const worker = new IsolatedWorker(this.#launcher, this.#name, resourceLimits);
     const forget = () => {
       if (this.#worker === worker) void this.#end();
     };

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { join } from 'node:path';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { SearchQuery } from '@shared/contract/search';
 import { errorText, Failure, isFailure } from '../../base/failure';
+import type { HostCapabilities } from '../../base/host/capabilities';
 import type { Disposable } from '../../base/lifecycle';
 import type { Log } from '../../base/log';
 import { LazyThread } from '../../base/programs/lazy-thread';
@@ -12,15 +12,14 @@ import type { Jobs } from '../../jobs/jobs';
 import type { Values } from '../../values/values';
 import { readsValues } from './in-values';
 import { type Listed, Search } from './search';
-import { type Batch, REGEX_SECONDS, matchBatch, type BatchMatch } from './match-batch';
+import { type Batch, REGEX_SECONDS, type matchBatch, type BatchMatch } from './match-batch';
 
 export interface SearchesOptions {
   readonly keys: { use(connection: ConnectionRef): Held<Listed> };
   readonly connections: { client(connection: ConnectionRef): EtcdClient };
   readonly values: Pick<Values, 'contents'>;
   readonly jobs: Pick<Jobs, 'run' | 'cancel'>;
-  /** `threads` is the folder of the built threads; null for tests. */
-  readonly host: { readonly threads: string | null };
+  readonly host: Pick<HostCapabilities, 'launcher'>;
   readonly log: Log;
 }
 
@@ -45,9 +44,8 @@ export class Searches implements Disposable {
   readonly #kept = new Map<string, Kept>();
 
   constructor(options: SearchesOptions) {
-    const { threads } = options.host;
     this.#options = options;
-    this.#thread = new LazyThread(threads === null ? null : join(threads, 'search.js'));
+    this.#thread = new LazyThread(options.host.launcher, 'search');
   }
 
   /** See `start` of the contract. Returns the ID. */
@@ -128,7 +126,7 @@ export class Searches implements Disposable {
   async #matchBatch(batch: Batch, signal: AbortSignal): Promise<BatchMatch[]> {
     const isRegex = batch.pattern.mode === 'regex';
     const limitMs = isRegex ? STUCK_SECONDS * 1000 : undefined;
-    const matches = await this.#thread.run(batch, matchBatch, signal, limitMs).catch((error: unknown) => {
+    const matches = await this.#thread.run<ReturnType<typeof matchBatch>>(batch, signal, limitMs).catch((error: unknown) => {
       const isStuck = isRegex && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX';
       throw isStuck ? new Failure('REGEX_TOO_SLOW', { seconds: STUCK_SECONDS }) : error;
     });

@@ -1,7 +1,9 @@
 import { readSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { launcherBeside } from '../../base/programs/launcher';
 import { revokeLease } from '../../etcd/calls/lease';
 import { type Access, openCredentials } from '../../etcd/client/credentials';
+import { launchLookupsWith } from '../../etcd/client/dials/lookups';
 import { app } from './app';
 import { consumer, instance } from './discovery';
 import { Outbox } from './outbox';
@@ -15,6 +17,7 @@ const roles = { instance, consumer, app, candidate, worker };
 /** A clean stop waits this long for etcd. Milliseconds. */
 const GOODBYE_MS = 2000;
 
+launchLookupsWith(launcherBeside(__dirname));
 process.on('disconnect', () => process.exit());
 process.once('message', (order: ClientOrder) => {
   let isStopping = false;

@@ -5,6 +5,7 @@ import { CANARY, type Canary } from '@shared/patterns/config';
 import { bytesOf, escapedOf } from '@shared/patterns/text';
 import { type EtcdctlCommand, recorded, type Recorder } from '../../base/etcdctl/recorder';
 import { operation, quoted } from '../../base/etcdctl/txn-text';
+import type { Launcher } from '../../base/programs/launcher';
 import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/calls/kv';
 import type { EtcdClient } from '../../etcd/client/client';
 import { expectedClusterOf } from '../../etcd/expected-cluster';
@@ -18,8 +19,7 @@ interface Needs {
   readonly commands: Recorder;
   /** For new keys; 0 for none. */
   readonly lease: bigint;
-  /** The folder of the built threads; null for tests. */
-  readonly threads: string | null;
+  readonly launcher: Launcher;
   /** Cancels the change while it was not sent. */
   readonly unsent?: AbortSignal | undefined;
 }
@@ -35,7 +35,7 @@ interface Write {
 /** See `patterns.change` in the contract. Costs a read of the whole configuration, a request for each lease that is named, and a transaction. */
 export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
-  { client, commands, lease: usualLease, threads, unsent }: Needs,
+  { client, commands, lease: usualLease, launcher, unsent }: Needs,
 ): Promise<ChangeResult> {
   const expected = { ...expectedClusterOf({ clusterId }), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
@@ -47,7 +47,7 @@ export async function changeConfig(
   // The transaction does not compare values, because that could double its size.
   if (edits.some(({ name, read }) => typeof read === 'string' && read !== config.get(name)))
     return { kind: 'conflict' };
-  const problems = await problemsInOwnProcess(config, edits, threads);
+  const problems = await problemsInOwnProcess(config, edits, launcher);
   if (problems.length > 0) return { kind: 'invalid', problems };
 
   const ended = await endedLeases(client, edits);

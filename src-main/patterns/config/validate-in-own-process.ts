@@ -1,10 +1,9 @@
-import { join } from 'node:path';
 import type { Edit, Problem } from '@shared/contract/patterns';
 import { SCHEMA } from '@shared/patterns/config';
 import { jsonOf } from '@shared/values/json';
 import { Failure } from '../../base/failure';
-import { RunError, runProgram } from '../../base/programs/run';
-import { runAsNodeEnvironment } from '../../base/programs/as-node';
+import type { Launcher } from '../../base/programs/launcher';
+import { RunError } from '../../base/programs/run';
 
 /** What `process.ts` reads, and what it writes. `detail` says why the schema is unusable. */
 export interface Question {
@@ -19,23 +18,16 @@ const LIMIT_MS = 5000;
 /**
  * Runs `problemsOf` in a process of its own, because the schema comes from the cluster and can be arbitrarily
  * expensive. A thread is not enough: nothing interrupts V8 while it compiles a regular expression, and it aborts the
- * whole process when the stack is full then. `threads` is the folder of the built threads; null for tests.
- * SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX.
+ * whole process when the stack is full then. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX.
  */
 export async function problemsInOwnProcess(
   config: ReadonlyMap<string, string>,
   edits: readonly Edit[],
-  threads: string | null,
+  launcher: Launcher,
 ): Promise<Problem[]> {
   if (!config.has(SCHEMA) && !edits.some(({ name }) => name === SCHEMA)) return [];
-  if (threads === null) return (await import('./validate')).problemsOf(config, edits);
-  const output = await runProgram(process.execPath, [join(threads, 'schema.js')], {
-    environment: runAsNodeEnvironment(),
-    input: Buffer.from(JSON.stringify({ config: [...config], edits } satisfies Question)),
-    timeoutMs: LIMIT_MS,
-    signal: new AbortController().signal,
-    isTied: true,
-  }).catch((error: unknown) => {
+  const input = Buffer.from(JSON.stringify({ config: [...config], edits } satisfies Question));
+  const output = await launcher.run('schema', { input, timeoutMs: LIMIT_MS }).catch((error: unknown) => {
     if (error instanceof RunError) return null;
     throw error;
   });

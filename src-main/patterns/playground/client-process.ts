@@ -1,10 +1,9 @@
-import { type ChildProcess, fork } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import type { Belief, ClientAction, PlayClient } from '@shared/contract/playground';
 import { errorText } from '../../base/failure';
 import type { Log } from '../../base/log';
-import { isolatedStdio } from '../../base/programs/isolated-stdio';
+import type { Launcher } from '../../base/programs/launcher';
 import type { ClientOrder, FromClient, ToClient } from '../client/protocol';
-import { runAsNodeEnvironment } from '../../base/programs/as-node';
 
 const AT_FIRST: Belief = {
   phase: 'connecting',
@@ -30,8 +29,7 @@ const conditionAfter: Partial<Record<ClientAction, PlayClient['condition']>> = {
 };
 
 interface Needs {
-  /** The built `client/process.ts`. */
-  readonly program: string;
+  readonly launcher: Launcher;
   readonly log: Log;
   readonly hear: (message: FromClient) => void;
 }
@@ -51,14 +49,9 @@ export class ClientProcess {
 
   constructor(
     readonly order: ClientOrder,
-    { program, log, hear }: Needs,
+    { launcher, log, hear }: Needs,
   ) {
-    const child = fork(program, [order.name], {
-      env: runAsNodeEnvironment(),
-      execArgv: [],
-      serialization: 'advanced',
-      stdio: isolatedStdio('pipe', 'ignore', 'pipe', 'ipc'),
-    });
+    const child = launcher.process('playground', { args: [order.name], stdio: ['pipe', 'ignore', 'pipe', 'ipc'] });
     this.#child = child;
     this.pid = child.pid ?? null;
     const note = (what: unknown) =>

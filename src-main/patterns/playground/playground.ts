@@ -16,6 +16,7 @@ import { Failure } from '../../base/failure';
 import { DisposableStore } from '../../base/lifecycle';
 import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
+import type { Launcher } from '../../base/programs/launcher';
 import type { EtcdClient } from '../../etcd/client/client';
 import type { Access } from '../../etcd/client/credentials';
 import type { Mirror } from '../../etcd/watch/mirror';
@@ -39,7 +40,7 @@ export interface PlaygroundNeeds {
   /** How clients reach the cluster: at first, and whenever `client` has other endpoints or credentials. */
   readonly access: Access;
   readonly accessNow: () => Promise<Access>;
-  readonly program: string;
+  readonly launcher: Launcher;
   readonly log: Log;
   readonly changed: () => void;
   /** The connection's own client. */

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { SearchQuery } from '@shared/contract/search';
 import { asBuffer } from '../../../src-main/base/bytes/buffer';
@@ -34,7 +33,7 @@ const slowQueries: typeof queries = {
  */
 export function search(): Promise<void> {
   return withFilled(KEYS, async ({ client, parts }) => {
-    const { keyspace, start } = openSearches(client, parts, resolve('out/preload'));
+    const { keyspace, start } = openSearches(client, parts);
     await until(() => keyspace.status.value.phase.kind === 'live' || null, WITHIN_MS);
     const { index } = keyspace.keys;
     const floor = await timed(() => index.chunks.some(({ bytes }) => asBuffer(bytes).includes(0xff)));

@@ -70,7 +70,6 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
           await drill.close();
           expect(services.clusters.state.value.clusters).toEqual([]);
         },
-        { isBuilt: id === 'patterns' },
       ),
   );
 }

@@ -26,6 +26,7 @@ import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import type { TestCluster } from '../../support/etcd/etcd';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { honestStatus, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { launcher } from '../../support/launcher';
 import { until } from '../../support/until';
 
 const open = new Set<EtcdClient>();
@@ -310,7 +311,7 @@ describe('a client of five nodes, one of them dead and one hung', () => {
         clusterId: client.lineage.clusterId.toString(16),
         edits: [{ name: 'a', value: '1', modRevision: '0' }],
       },
-      { client, commands: { record: () => undefined }, lease: 0n, threads: null },
+      { client, commands: { record: () => undefined }, lease: 0n, launcher },
     );
     // Longer than its deadline, and than a read would wait.
     await new Promise((resolve) => setTimeout(resolve, 5500));

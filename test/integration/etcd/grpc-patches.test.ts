@@ -20,6 +20,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel, type EtcdChannelOptions } from '../../../src-main/etcd/client/channel';
+import { launchLookupsWith } from '../../../src-main/etcd/client/dials/lookups';
 import { ON_SESSION } from '../../../src-main/etcd/client/grpc-patches';
 import { GrpcConnection } from '../../../src-main/etcd/client/grpc-connection';
 import { direct } from '../../../src-main/etcd/route';
@@ -27,6 +28,7 @@ import { openSecurity } from '../../../src-main/etcd/tls/security';
 import { bundleEngine } from '../../support/engine-process';
 import { LyingServer } from '../../support/etcd/lying-server';
 import { untilFreed } from '../../support/garbage';
+import { launcher } from '../../support/launcher';
 import { scaled } from '../../support/matrix';
 import { until } from '../../support/until';
 
@@ -158,6 +160,7 @@ it('freeFailedDials: nothing keeps the options of a closed channel whose dial ha
 });
 
 it('bypassHungLookups: an endpoint answers while the lookups of other names block the queue', async () => {
+  launchLookupsWith(launcher);
   const { port } = new URL((await grpcServer([])).endpoint);
   const queue = vi.spyOn(dns, 'lookup').mockReturnValue(new Promise<never>(() => undefined));
   for (const name of ['a.invalid', 'b.invalid'])

@@ -7,6 +7,7 @@ import { withPlayground } from '../../support/patterns/play';
 import { withServices } from '../../support/drills';
 import { etcdFolders, isLast, startCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
+import { launcher } from '../../support/launcher';
 import { allNodes } from '../../support/local-clusters';
 import { freePorts } from '../../support/ports';
 import { until } from '../../support/until';
@@ -74,7 +75,7 @@ it.each(inTurn(1))(
               client: etcd,
               commands: { record: () => undefined },
               lease: 0n,
-              threads: null,
+              launcher,
             })
           ).kind;
         };
@@ -234,6 +235,6 @@ describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd
       await remotes.save(id, { ...draft, user: 'root', password: 'secret' });
       await until('none is refused', () => beliefs().every(({ refusal }) => refusal === null));
     };
-    await withServices(etcd, use, { isBuilt: true });
+    await withServices(etcd, use);
   });
 });

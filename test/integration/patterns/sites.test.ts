@@ -14,6 +14,7 @@ import { storedLease } from '../../../src-main/patterns/sites/kubernetes-lease.f
 import { SiteView } from '../../../src-main/patterns/sites/site-view';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth } from '../../support/etcd/secured';
+import { launcher } from '../../support/launcher';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
 
@@ -284,7 +285,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
         { name: 'c', value: '', modRevision: '0', lease: id.toString(16) },
         { name: 'd', value: 'of a lease that has ended', modRevision: '0', lease: 'dead' },
       ];
-      const needs = { client, commands: { record: () => undefined }, lease: 0n, threads: null };
+      const needs = { client, commands: { record: () => undefined }, lease: 0n, launcher };
       return (
         await changeConfig(
           { connection: { kind: 'remote', id: '' }, prefix: 'app/', clusterId, edits },
@@ -352,7 +353,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       keys.map(({ name, before, lease }) => ({ name, value: before, lease, modRevision })),
     );
     const record = vi.fn();
-    const needs = { client, commands: { record }, lease: 0n, threads: null };
+    const needs = { client, commands: { record }, lease: 0n, launcher };
     const rollBack = () =>
       changeConfig({ connection: { kind: 'remote', id: '' }, prefix: 'leased/', clusterId, edits }, needs);
     expect([await rollBack(), await rollBack()]).toMatchObject([{ kind: 'saved' }, { kind: 'conflict' }]);

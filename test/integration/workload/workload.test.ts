@@ -10,6 +10,7 @@ import { WORKLOAD_PREFIX } from '../../../src-shared/contract/workload';
 import { compareMinors } from '../../../src-shared/etcd/versions';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
+import { Launcher } from '../../../src-main/base/programs/launcher';
 import { RemoteConnections } from '../../../src-main/connections/remotes';
 import { compact, getKey, put, range } from '../../../src-main/etcd/calls/kv';
 import { KV } from '../../../src-main/etcd/gen/kv_pb';
@@ -23,6 +24,7 @@ import { withServices } from '../../support/drills';
 import { endpointStatus } from '../../support/etcd/endpoint-status';
 import { etcdFolders, isLast, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth, startTlsCluster } from '../../support/etcd/secured';
+import { launcher } from '../../support/launcher';
 import { leader, plan as clusterPlan } from '../../support/local-clusters';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
@@ -46,15 +48,15 @@ const plan: WorkloadPlan = {
 
 async function workloadOn(
   { endpoints }: TestCluster,
-  { readOnly = false, thread = null }: { readonly readOnly?: boolean; readonly thread?: string | null } = {},
+  { readOnly = false, helpers = launcher } = {},
 ) {
   const credentials = openCredentials({ user: null, tls: null, readOnly });
   const client = store.add(new EtcdClient({ endpoints, credentials, log: silentLog }));
   const access = () => Promise.resolve({ endpoints, user: null, tls: null });
-  return workloadWith({ client: () => client, access, thread });
+  return workloadWith({ client: () => client, access, launcher: helpers });
 }
 
-async function workloadWith(needs: Pick<WorkloadNeeds, 'client' | 'access' | 'thread'>) {
+async function workloadWith(needs: Pick<WorkloadNeeds, 'client' | 'access' | 'launcher'>) {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-test-workload-'));
   store.defer(() => rm(folder, { recursive: true }));
   const client = needs.client();
@@ -245,7 +247,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
 
   it('ends and leaves no lease when its thread fails', async () => {
     const cluster = store.add(await startCluster({ folder, size: 1 }));
-    const { client, workload } = await workloadOn(cluster, { thread: join(cluster.data, 'missing.js') });
+    const { client, workload } = await workloadOn(cluster, { helpers: new Launcher(cluster.data) });
     await workload.start(plan);
     await workload.stop();
     const phase = { kind: 'ended', why: { kind: 'crashed' }, check: null, removed: true };
@@ -286,7 +288,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
       return workloadWith({
         client: () => remotes.client(id),
         access: () => remotes.access(id),
-        thread: null,
+        launcher,
       });
     };
 
@@ -326,7 +328,7 @@ it('a workload reports a write that was acknowledged and never made', async () =
   const { workload, acknowledged, ended } = await workloadWith({
     client: () => client,
     access,
-    thread: null,
+    launcher,
   });
   // Among so many keys, no later write brings it back.
   await workload.start({ ...plan, readPercent: 0, keys: 10_000, perSecond: 5 });
@@ -345,7 +347,7 @@ it(
     const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
     const access = () =>
       Promise.resolve({ endpoints: [proxy.url], user: null, tls: null, roundTripMs: 2000 });
-    const { workload, figures, ended } = await workloadWith({ client: () => client, access, thread: null });
+    const { workload, figures, ended } = await workloadWith({ client: () => client, access, launcher });
     await workload.start({ ...plan, perSecond: 2 });
     await until(
       'an operation has ended',

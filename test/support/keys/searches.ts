@@ -8,15 +8,16 @@ import type { Search } from '../../../src-main/keys/search/search';
 import { Searches } from '../../../src-main/keys/search/searches';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { Values } from '../../../src-main/values/values';
+import { launcher } from '../launcher';
 
-/** The engine's search on one cluster. `threads` is the folder of the built threads. */
-export function openSearches(client: EtcdClient, parts: DisposableStore, threads: string | null = null) {
+/** The engine's search on one cluster. */
+export function openSearches(client: EtcdClient, parts: DisposableStore) {
   const keyspace = parts.add(new Keyspace(etcdSource(client, log), log));
-  const values = parts.add(new Values({ threads, messageOf: () => null }));
+  const values = parts.add(new Values({ launcher, messageOf: () => null }));
   const jobs = parts.add(new Jobs({ log }));
   const keys = { use: () => ({ value: keyspace, dispose: () => undefined }) };
   const connections = { client: () => client };
-  const searches = parts.add(new Searches({ keys, connections, values, jobs, host: { threads }, log }));
+  const searches = parts.add(new Searches({ keys, connections, values, jobs, host: { launcher }, log }));
 
   function start(query: Partial<SearchQuery>): Search {
     const search = searches.find(

@@ -30,7 +30,7 @@ export function withPlayground(
       if (pid !== null) expect(() => process.kill(pid, 0)).toThrow('ESRCH');
     expect((await readKeys(play.etcd, rangeOf(state))).keys.size).toBe(0);
   };
-  return withServices(etcd, run, { isBuilt: true });
+  return withServices(etcd, run);
 }
 
 async function start(

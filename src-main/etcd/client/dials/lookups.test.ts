@@ -1,6 +1,8 @@
 import type { LookupAddress } from 'node:dns';
+import { resolve } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { withoutQueue } from './lookups';
+import { Launcher } from '../../../base/programs/launcher';
+import { launchLookupsWith, withoutQueue } from './lookups';
 
 const all = { all: true } as const;
 const found = [{ address: '10.0.0.1', family: 4 }];
@@ -16,6 +18,7 @@ it('looks a name up once for all who wait, and again after that', async () => {
 });
 
 it('finds a name in another process while two lookups hang', async () => {
+  launchLookupsWith(new Launcher(resolve('out')));
   const lookUp = withoutQueue(never);
   for (const name of ['a.example', 'b.example']) void lookUp(name, all);
   expect(await lookUp('localhost', all)).toContainEqual({ address: '127.0.0.1', family: 4 });

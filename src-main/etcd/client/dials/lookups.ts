@@ -2,8 +2,7 @@ import type { LookupAddress, LookupAllOptions } from 'node:dns';
 import dns from 'node:dns/promises';
 import type { LookupFunction } from 'node:net';
 import { pause } from '../../../base/live';
-import { runProgram } from '../../../base/programs/run';
-import { runAsNodeEnvironment } from '../../../base/programs/as-node';
+import type { Launcher } from '../../../base/programs/launcher';
 
 type LookUp = (name: string, options: LookupAllOptions) => Promise<LookupAddress[]>;
 
@@ -42,19 +41,18 @@ export function withoutQueue(here: LookUp, apart: LookUp = inOwnProcess): LookUp
   };
 }
 
-const SCRIPT = `require('node:dns/promises')
-  .lookup(...JSON.parse(process.argv[1]))
-  .then((found) => console.log(JSON.stringify(found)))`;
+let launcher: Launcher | null = null;
 
-/** Costs the start of a Node process. Fails as `runProgram` does. */
+/** Says who starts the processes for stuck lookups. It is set once for a thread, because all its clients share one queue. */
+export function launchLookupsWith(given: Launcher): void {
+  launcher = given;
+}
+
+/** Costs the start of a Node process. Fails as `Launcher.run` does, and without a launcher. */
 async function inOwnProcess(name: string, options: LookupAllOptions): Promise<LookupAddress[]> {
-  const printed = await runProgram(process.execPath, ['-e', SCRIPT, JSON.stringify([name, options])], {
-    environment: runAsNodeEnvironment(),
-    timeoutMs: APART_MS,
-    isTied: true,
-    signal: new AbortController().signal,
-  });
-  return JSON.parse(printed) as LookupAddress[];
+  if (!launcher) throw new Error('no launcher for lookups');
+  const input = Buffer.from(JSON.stringify([name, options]));
+  return JSON.parse(await launcher.run('lookup', { input, timeoutMs: APART_MS })) as LookupAddress[];
 }
 
 /** All addresses of a host name. Lookups of other names that hang do not hold it up. Fails as `dns.lookup` does. */
