@@ -112,9 +112,7 @@ export async function openServices(
     clusters,
     remotes,
     connections,
-    values: parts.add(
-      new Values({ launcher, messageOf: (to, key) => bindings.messageOf(to, key) }),
-    ),
+    values: parts.add(new Values({ launcher, messageOf: (to, key) => bindings.messageOf(to, key) })),
     bindings,
     timelines,
     workloads: parts.add(openWorkloads({ ...options, connections, clusters, timelines })),

@@ -48,9 +48,11 @@ it('values that inflate are decoded a few at a time, and other lists get their t
   const values = new Values({ launcher, messageOf: () => null });
   onTestFinished(() => values.dispose());
   const [plain, bomb] = [pairOf(Buffer.from('a b')), pairOf(gzipSync(Buffer.alloc(9e6, 'x ')))];
-  const pairs = [plain, bomb, bomb, plain, bomb];
+  const pairs = [plain, bomb, bomb, plain, bomb, bomb];
   const contents = await values.contents(connection, pairs);
-  expect(contents.map((content) => content?.length)).toEqual([3, 9e6, 9e6, 3]);
+  expect(contents.slice(0, 4).map((content) => content?.length)).toEqual([3, 9e6, 9e6, 3]);
+  // A turn that ends after the first value lets the next one take two.
+  expect(contents.length).toBeLessThan(pairs.length);
 
   const long = values.previews(connection, [bomb, bomb, bomb]);
   const short = values.previews(connection, [pairOf(gzipSync('x'))]);

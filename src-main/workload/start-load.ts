@@ -40,9 +40,7 @@ export function startLoad(spec: WorkloadSpec, { launcher, log, tell }: LoadOptio
       if (report.kind === 'ended') resolve(report);
     });
     worker.on('error', (error: unknown) => log.error('a workload failed', { reason: errorText(error) }));
-    worker.on('exit', () =>
-      resolve({ why: { kind: 'crashed' }, check: null }),
-    );
+    worker.on('exit', () => resolve({ why: { kind: 'crashed' }, check: null }));
   });
   void ended.then(close);
   worker.postMessage({ kind: 'start', spec });

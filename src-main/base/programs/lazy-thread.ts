@@ -27,11 +27,7 @@ export class LazyThread {
    * VALUE_TOO_COMPLEX when the task runs out of time or memory. The next one then gets a new thread,
    * and so does a task whose thread was killed or frozen before it.
    */
-  run<T>(
-    task: unknown,
-    signal?: AbortSignal,
-    limitMs = this.#limits.task,
-  ): Promise<T> {
+  run<T>(task: unknown, signal?: AbortSignal, limitMs = this.#limits.task): Promise<T> {
     const attempt = async (): Promise<T> => {
       signal?.throwIfAborted();
       this.#disposed.signal.throwIfAborted();

@@ -126,10 +126,12 @@ export class Searches implements Disposable {
   async #matchBatch(batch: Batch, signal: AbortSignal): Promise<BatchMatch[]> {
     const isRegex = batch.pattern.mode === 'regex';
     const limitMs = isRegex ? STUCK_SECONDS * 1000 : undefined;
-    const matches = await this.#thread.run<ReturnType<typeof matchBatch>>(batch, signal, limitMs).catch((error: unknown) => {
-      const isStuck = isRegex && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX';
-      throw isStuck ? new Failure('REGEX_TOO_SLOW', { seconds: STUCK_SECONDS }) : error;
-    });
+    const matches = await this.#thread
+      .run<ReturnType<typeof matchBatch>>(batch, signal, limitMs)
+      .catch((error: unknown) => {
+        const isStuck = isRegex && isFailure(error) && error.code === 'VALUE_TOO_COMPLEX';
+        throw isStuck ? new Failure('REGEX_TOO_SLOW', { seconds: STUCK_SECONDS }) : error;
+      });
     if (!matches) throw new Failure('REGEX_TOO_SLOW', { seconds: REGEX_SECONDS });
     return matches;
   }

@@ -51,7 +51,10 @@ export class ClientProcess {
     readonly order: ClientOrder,
     { launcher, log, hear }: Needs,
   ) {
-    const child = launcher.process('playground', { args: [order.name], stdio: ['pipe', 'ignore', 'pipe', 'ipc'] });
+    const child = launcher.process('playground', {
+      args: [order.name],
+      stdio: ['pipe', 'ignore', 'pipe', 'ipc'],
+    });
     this.#child = child;
     this.pid = child.pid ?? null;
     const note = (what: unknown) =>

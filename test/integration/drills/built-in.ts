@@ -45,31 +45,28 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
     `${id} holds its promises on ${nodes} nodes of etcd $version`,
     { timeout: 240_000 },
     (etcd) =>
-      withServices(
-        etcd,
-        async (services) => {
-          const script = await scriptOf(id);
-          const { drill, report, notes, timeline, cluster } = await runDrill(services, script, nodes);
-          expect(report.outcome, drill.report('md') ?? '').toBe('held');
-          expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
-          const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
-          const isOffScript = id === 'rolling-restart' && isReplacedBeforeItsStop(cluster);
-          const wanted = isOffScript ? [{ term: electionsIn(cluster)[1]?.term }] : (told[id] ?? []);
-          for (const fact of wanted)
-            expect(facts, drill.report('md') ?? '').toContainEqual(expect.objectContaining(fact));
-          for (const kind of shown[id] ?? [])
-            expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
-          for (const { database } of script.steps.flatMap((step) => step.do))
-            if (database) expect(notes).toContainEqual({ kind: 'done', task: database });
-          for (const note of notes)
-            if (note.kind === 'read')
-              expect(note, drill.report('md') ?? '').toMatchObject({
-                serializable: true,
-                linearizable: note.running > nodes / 2,
-              });
-          await drill.close();
-          expect(services.clusters.state.value.clusters).toEqual([]);
-        },
-      ),
+      withServices(etcd, async (services) => {
+        const script = await scriptOf(id);
+        const { drill, report, notes, timeline, cluster } = await runDrill(services, script, nodes);
+        expect(report.outcome, drill.report('md') ?? '').toBe('held');
+        expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
+        const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
+        const isOffScript = id === 'rolling-restart' && isReplacedBeforeItsStop(cluster);
+        const wanted = isOffScript ? [{ term: electionsIn(cluster)[1]?.term }] : (told[id] ?? []);
+        for (const fact of wanted)
+          expect(facts, drill.report('md') ?? '').toContainEqual(expect.objectContaining(fact));
+        for (const kind of shown[id] ?? [])
+          expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
+        for (const { database } of script.steps.flatMap((step) => step.do))
+          if (database) expect(notes).toContainEqual({ kind: 'done', task: database });
+        for (const note of notes)
+          if (note.kind === 'read')
+            expect(note, drill.report('md') ?? '').toMatchObject({
+              serializable: true,
+              linearizable: note.running > nodes / 2,
+            });
+        await drill.close();
+        expect(services.clusters.state.value.clusters).toEqual([]);
+      }),
   );
 }

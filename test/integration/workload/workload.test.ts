@@ -46,10 +46,7 @@ const plan: WorkloadPlan = {
   endpoints: null,
 };
 
-async function workloadOn(
-  { endpoints }: TestCluster,
-  { readOnly = false, helpers = launcher } = {},
-) {
+async function workloadOn({ endpoints }: TestCluster, { readOnly = false, helpers = launcher } = {}) {
   const credentials = openCredentials({ user: null, tls: null, readOnly });
   const client = store.add(new EtcdClient({ endpoints, credentials, log: silentLog }));
   const access = () => Promise.resolve({ endpoints, user: null, tls: null });
