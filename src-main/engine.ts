@@ -1,10 +1,10 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isRunning } from '@shared/local/running';
-import { stillLinked } from '@shared/local/still-linked';
 import { type EngineRouter, openAreas } from './areas';
 import { errorText } from './base/failure';
 import type { Risk } from './base/host/capabilities';
 import { type Disposable, DisposableStore } from './base/lifecycle';
+import { derived, type Live } from './base/live';
 import type { Log } from './base/log';
 import { type EngineServices, type ServicesOptions, openServices } from './services';
 import type { Area } from './rpc/area';
@@ -25,6 +25,9 @@ export interface Engine extends Disposable {
   readonly router: EngineRouter;
   /** Which clusters `dispose` would stop, and which it would leave running. */
   running(): RunningClusters;
+  readonly hasRunningCluster: Live<boolean>;
+  /** See `Toolchain.lookFirstIn`. */
+  readonly lookFirstIn: (searchPath: string) => void;
   /** What `dispose` would interrupt or lose right now. */
   risks(): Promise<Risk[]>;
   /**
@@ -57,9 +60,10 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
       running: () => {
         const { ending, state } = services.clusters;
         const staying = state.value.clusters.filter((each) => isRunning(each) && !ending.includes(each));
-        const restarting = staying.filter((each) => stillLinked(each).length > 0);
-        return { ending: namesOf(ending), staying: namesOf(staying), restarting: namesOf(restarting) };
+        return { ending: namesOf(ending), staying: namesOf(staying), restarting: [] };
       },
+      hasRunningCluster: derived(services.clusters.state, ({ clusters }) => clusters.some(isRunning)),
+      lookFirstIn: () => undefined,
       risks: async () =>
         (await Promise.all(areas.map(async (area) => area.risk?.()))).flatMap((risk) => risk ?? []),
       dispose: () => {

@@ -60,7 +60,7 @@ interface Needs {
   readonly connections: Pick<Connections, 'client' | 'has'>;
   readonly dataFolder: string;
   readonly commands: Recorder;
-  readonly host: Pick<HostCapabilities, 'terminal'>;
+  readonly host: Pick<HostCapabilities, 'kind' | 'terminal'>;
   readonly log: Log;
 }
 
@@ -69,7 +69,8 @@ export function watchArea({ connections, commands, dataFolder, host, log }: Need
   const watches = new Watches({
     source: (ref) => sessionSource(connections.client(ref), log),
     recorder: commands,
-    saved: new SavedWatches(dataFolder, log),
+    // A command must not open the user's watches: nobody would see their events and alerts.
+    ...(host.kind !== 'background' && { saved: new SavedWatches(dataFolder, log) }),
     runsCommands: host.terminal,
   });
   watches.restore((connection) => connections.has(connection));

@@ -3,8 +3,8 @@ import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 
 const appInfo = v.object({
-  /** Which host serves the window. */
-  host: v.picklist(['desktop', 'serve']),
+  /** Which host runs the engine. The background host serves only commands. */
+  host: v.picklist(['desktop', 'serve', 'background']),
   version: v.string(),
   /** Node's name of the system: linux, darwin, win32. */
   platform: v.string(),

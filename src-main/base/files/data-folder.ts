@@ -1,6 +1,6 @@
 import { chmod, mkdir, readdir, stat, writeFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
+import type { AppInfo } from '@shared/contract/app';
 import { Failure, systemErrorCode } from '../failure';
 import { fileFailure } from './file-failure';
 import { type FolderLock, lockFolder } from './folder-lock';
@@ -19,19 +19,7 @@ export interface DataFolder extends Disposable {
   tellAddress(address: string): Promise<void>;
 }
 
-/** The absolute path of the app's data folder: `QUORATE_DATA`, or else the system's usual place for app data. */
-export function dataFolderPath(
-  env: Readonly<Record<string, string | undefined>> = process.env,
-  platform: NodeJS.Platform = process.platform,
-  home: string = homedir(),
-): string {
-  if (env['QUORATE_DATA']) return resolve(env['QUORATE_DATA']);
-  if (platform === 'darwin') return join(home, 'Library', 'Application Support', 'Quorate');
-  if (platform === 'win32') return join(env['APPDATA'] ?? join(home, 'AppData', 'Roaming'), 'Quorate');
-  // The XDG specification says to ignore a relative path.
-  const base = env['XDG_DATA_HOME']?.startsWith('/') ? env['XDG_DATA_HOME'] : join(home, '.local', 'share');
-  return join(base, 'quorate');
-}
+export { dataFolderPath } from './data-folder-path';
 
 /**
  * Opens the data folder for one engine, and creates it when it does not exist. Makes it private to its user. Keeps
@@ -39,14 +27,15 @@ export function dataFolderPath(
  *
  * Errors: DATA_FOLDER_LOCKED, DATA_FOLDER_NEWER, DATA_FOLDER_NOT_YOURS, and those of `fileFailure`.
  */
-export async function openDataFolder(path: string, host: 'desktop' | 'serve'): Promise<DataFolder> {
+export async function openDataFolder(path: string, host: AppInfo['host']): Promise<DataFolder> {
   try {
     await mkdir(path, { recursive: true, mode: PRIVATE_FOLDER });
     await closeToOthers(path);
     const lock = await lockFolder(join(path, 'lock'), host);
     if ('takenBy' in lock) {
       const { pid, host: by, address } = lock.takenBy;
-      throw new Failure('DATA_FOLDER_LOCKED', { path, pid, host: by === 'serve' ? by : 'desktop', address });
+      const holder = by === 'serve' || by === 'background' ? by : 'desktop';
+      throw new Failure('DATA_FOLDER_LOCKED', { path, pid, host: holder, address });
     }
     try {
       await checkFormat(path);

@@ -385,7 +385,7 @@ export default {
   /** Which endpoints lead to one of several clusters. */
   cluster: { one: 'One is at {endpoints}.', another: 'Another is at {endpoints}.' },
   /** How a Quorate runs. */
-  hosts: { desktop: 'the desktop app', serve: 'served to a browser' },
+  hosts: { desktop: 'the desktop app', serve: 'served to a browser', background: 'serving a command' },
   linkLost: {
     what: 'The connection to Quorate was lost before it answered.',
     next: 'If you were changing something, check whether that took effect before you repeat it.',

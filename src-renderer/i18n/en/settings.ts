@@ -27,7 +27,11 @@ export default {
     text: 'A desktop app for etcd. Every cluster it shows is made of real etcd processes.',
     version: 'Version',
     host: 'Runs as',
-    hosts: { desktop: 'Desktop app', serve: 'Local server, seen in a browser' },
+    hosts: {
+      desktop: 'Desktop app',
+      serve: 'Local server, seen in a browser',
+      background: 'Background process',
+    },
     platform: 'System',
     licence: 'Licence',
   },

@@ -31,7 +31,7 @@ export const fileFailures = {
   DATA_FOLDER_LOCKED: v.object({
     path: v.string(),
     pid: v.number(),
-    host: v.picklist(['desktop', 'serve']),
+    host: v.picklist(['desktop', 'serve', 'background']),
     address: v.nullable(v.string()),
   }),
   /** The app's data folder was removed, renamed or replaced while the app runs. Nothing more is written there. */

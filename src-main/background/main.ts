@@ -1,0 +1,34 @@
+import { startupErrorText } from '../base/host/startup-error';
+import { DisposableStore } from '../base/lifecycle';
+import { endOnSignals, exitCodeOf, fail } from '../hosting/exit';
+import { headlessHost } from '../serve/host';
+import { startHost } from '../hosting/start-host';
+import { isNeeded } from './needed';
+
+// The host without a window, which a command starts with the data folder as its argument: see `startAndDial`.
+
+async function main(dataFolder: string): Promise<void> {
+  const store = new DisposableStore();
+  const end = endOnSignals(store);
+  try {
+    const host = { ...headlessHost(__dirname, false), kind: 'background' } as const;
+    const { engine, clients } = await startHost(dataFolder, host, store);
+    const { hasRunningCluster } = await engine;
+    let isAwaited = true;
+    const endIfNotNeeded = () => {
+      if (!isNeeded({ clients: clients.value, isAwaited, hasRunningCluster: hasRunningCluster.value })) end();
+    };
+    store.add(clients.onChange(endIfNotNeeded));
+    store.add(hasRunningCluster.onChange(endIfNotNeeded));
+    process.stdin.resume().once('close', () => {
+      isAwaited = false;
+      endIfNotNeeded();
+    });
+    endIfNotNeeded();
+  } catch (error) {
+    await store.dispose().catch(() => undefined);
+    fail(startupErrorText(error), exitCodeOf(error));
+  }
+}
+
+void main(process.argv[2] ?? '');
