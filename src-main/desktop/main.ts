@@ -4,20 +4,18 @@ import type { Settings } from '@shared/contract/settings';
 import type { OpenDialogOptions } from 'electron';
 import { app, BrowserWindow, dialog, nativeTheme, session, shell } from 'electron';
 import { version } from '../../package.json';
-import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
+import { dataFolderPath } from '../base/files/data-folder-path';
 import { fileFailure } from '../base/files/file-failure';
 import { PRIVATE_FOLDER } from '../base/files/modes';
 import { Failure } from '../base/failure';
 import { DisposableStore } from '../base/lifecycle';
 import type { Live } from '../base/live';
-import { fileLog } from '../base/files/file-log';
-import { type Log, withRateLimit } from '../base/log';
+import type { Log } from '../base/log';
 import { readStaticFiles } from '../base/host/static-files';
 import { startupErrorText } from '../base/host/startup-error';
-import { logUncaughtErrors } from '../base/host/uncaught-errors';
 import { launcherBeside } from '../base/programs/launcher';
-import { disposeWhenStarted, startEngine } from '../engine';
-import { SettingsStore } from '../settings/settings';
+import { exitCodeOf } from '../hosting/exit';
+import { startHost } from '../hosting/start-host';
 import { guardSession, openExternal, refuseDictionaries } from './guards';
 import { setApplicationMenu } from './menu';
 import { registerPageScheme, servePage } from './page-protocol';
@@ -25,9 +23,6 @@ import { servePorts } from './ports';
 import { Quit } from './quit';
 import { systemSecrets } from './secrets';
 import { Windows } from './windows';
-
-/** Exit code when another host uses the data folder. */
-const FOLDER_TAKEN = 3;
 
 const dataFolder = dataFolderPath();
 const windowFolder = join(dataFolder, 'window');
@@ -53,24 +48,20 @@ async function start(): Promise<void> {
   const quit = new Quit(store);
   app.on('session-created', refuseDictionaries);
   await app.whenReady();
-  const folder = store.add(await openDataFolder(dataFolder, 'desktop'));
-  const log = withRateLimit(fileLog(join(folder.path, 'log', 'engine.log')));
-  logUncaughtErrors(log);
-  servePage(await readStaticFiles(join(__dirname, '..', 'renderer')), log);
+  const staticFiles = await readStaticFiles(join(__dirname, '..', 'renderer'));
+  const { log, settings, engine } = await startHost(dataFolder, capabilities(), store);
+  servePage(staticFiles, log);
   guardSession(session.defaultSession);
-  const settings = new SettingsStore(folder.path, log);
   followTheme(settings.state, store);
   // The window loads while the engine starts; the window's first calls wait for the engine.
-  const starting = startEngine({ dataFolder: folder.path, settings, host: capabilities(), log });
-  store.add(disposeWhenStarted(starting));
   store.add(
     servePorts(
-      starting.then(({ router }) => router),
+      engine.then(({ router }) => router),
       log,
     ),
   );
   openWindows(log, quit);
-  quit.guard(await starting);
+  quit.guard(await engine);
 }
 
 function openWindows(log: Log, quit: Quit): void {
@@ -121,7 +112,7 @@ function giveUp(error: unknown): void {
   const text = startupErrorText(error);
   process.stderr.write(`${text}\n`);
   dialog.showErrorBox('Quorate', text);
-  app.exit(error instanceof Failure && error.code === 'DATA_FOLDER_LOCKED' ? FOLDER_TAKEN : 1);
+  app.exit(exitCodeOf(error));
 }
 
 async function main(): Promise<void> {

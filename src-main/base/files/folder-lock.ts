@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir, readdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import { isDiskFull } from './file-failure';
 import { readRegular } from './regular-file';
+import { renamePath } from './rename';
 import type { Disposable } from '../lifecycle';
 import { pause } from '../live';
 import { processStart } from '../programs/process-start';
@@ -117,7 +118,7 @@ async function writeClaim(file: string, claim: Claim): Promise<void> {
   const unfinished = `${file}${UNFINISHED}`;
   try {
     await writeFile(unfinished, JSON.stringify(claim), { mode: PRIVATE_FILE });
-    await rename(unfinished, file);
+    await renamePath(unfinished, file);
   } finally {
     await rm(unfinished, { force: true });
   }
