@@ -63,6 +63,8 @@ function nameOf(/** @type {string} */ path) {
 function install(/** @type {string} */ root) {
   // Includes development dependencies whatever NODE_ENV says, since the build needs them.
   const args = ['install', '--no-save', '--loglevel=error', '--include=dev', '--include=optional'];
+  // For `npm install --global` of a git URL, npm hands that option down to here.
+  args.push('--global=false', `--prefix=${root}`);
   const own = process.env.npm_execpath;
   return own
     ? run(process.execPath, [own, ...args], { cwd: root })
