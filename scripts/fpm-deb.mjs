@@ -33,7 +33,7 @@ try {
   // Whatever the umask was, everybody may read the files and only root may write them.
   execFileSync('chmod', ['-R', 'u=rwX,go=rX', tree]);
   const level = process.env.ELECTRON_BUILDER_COMPRESSION_LEVEL ?? '6';
-  const compression = [`-Z${values['deb-compression']}`, `-z${level}`];
+  const compression = level === '0' ? ['-Znone'] : [`-Z${values['deb-compression']}`, `-z${level}`];
   execFileSync('dpkg-deb', ['--root-owner-group', ...compression, '--build', tree, values.package]);
 } finally {
   rmSync(tree, { recursive: true, force: true });

@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { run } from './process.mjs';
 import { say, StepFailed, timed } from './say.mjs';
 
-const SOURCES = ['src-shared', 'src-main', 'src-renderer', 'resources'];
+const SOURCES = ['src-shared', 'src-main', 'src-renderer', 'src-cli', 'resources'];
 const CONFIGURATION = [
   'visible-templates.ts',
+  'build-helpers.ts',
   'electron.vite.config.ts',
   'tsconfig.base.json',
   'package.json',
@@ -42,11 +43,12 @@ function compile(root) {
 }
 
 /**
- * A hash of everything that a build uses: paths and contents, without tests. Takes some tens of milliseconds.
+ * A hash of everything that a build uses: paths and contents, without tests, and the address of releases.
+ * Takes some tens of milliseconds.
  * @param {string} root
  */
 export function fingerprint(root) {
-  const hash = createHash('sha256');
+  const hash = createHash('sha256').update(`${process.env.QUORATE_RELEASES_URL ?? ''}\0`);
   const files = [...SOURCES.flatMap((folder) => filesIn(root, folder)), ...CONFIGURATION];
   for (const file of files) {
     if (!existsSync(join(root, file))) continue;

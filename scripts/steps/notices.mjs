@@ -68,7 +68,7 @@ export function noticesOf(packages) {
 /** @param {string} root @returns {Set<string>} */
 function importedBy(root) {
   const names = new Set();
-  for (const side of ['src-main', 'src-shared', 'src-renderer']) {
+  for (const side of ['src-main', 'src-shared', 'src-renderer', 'src-cli']) {
     for (const file of readdirSync(join(root, side), { recursive: true, encoding: 'utf8' })) {
       if (!/\.(ts|vue|css)$/.test(file) || NOT_SHIPPED.test(file)) continue;
       for (const [, path = ''] of readFileSync(join(root, side, file), 'utf8').matchAll(IMPORT)) {

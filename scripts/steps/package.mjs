@@ -40,12 +40,12 @@ export function makePackage(root, format) {
         await electronBuilder(root, ['dir']);
         return archive(root);
       case 'AppImage':
-        // Replaces the start script that electron-builder writes.
-        return electronBuilder(root, [
-          'AppImage',
-          '-c.extraFiles.from=packaging/linux/AppRun',
-          '-c.extraFiles.to=AppRun',
-        ]);
+        // Ours is copied over electron-builder's own start script. In CI it would link files, which replaces none.
+        return electronBuilder(
+          root,
+          ['AppImage', '-c.extraFiles.from=packaging/linux/AppRun', '-c.extraFiles.to=AppRun'],
+          { USE_HARD_LINKS: 'false' },
+        );
       default:
         return electronBuilder(root, [format]);
     }
@@ -90,5 +90,7 @@ async function archive(/** @type {string} */ root) {
   const unpacked = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
   const level = Number(process.env.ELECTRON_BUILDER_COMPRESSION_LEVEL ?? 6);
   const file = join(root, 'dist', `${name}.tar.gz`);
-  await create({ file, cwd: join(root, 'dist', unpacked), prefix: name, portable: true, gzip: { level } }, ['.']);
+  await create({ file, cwd: join(root, 'dist', unpacked), prefix: name, portable: true, gzip: { level } }, [
+    '.',
+  ]);
 }
