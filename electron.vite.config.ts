@@ -39,7 +39,8 @@ export default defineConfig({
         output: {
           format: 'cjs',
           entryFileNames: '[name].js',
-          chunkFileNames: 'chunks/engine-[hash].js',
+          // Beside the entries, so that `__dirname` is the same in every module.
+          chunkFileNames: 'engine-[hash].js',
           minify,
         },
       },
