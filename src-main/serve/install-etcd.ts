@@ -3,14 +3,8 @@ import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
 import { errorText, Failure } from '../base/failure';
 import { installRelease } from '../toolchain/install';
 import { Prober } from '../toolchain/probe';
-import {
-  isSafeBase,
-  KNOWN_SUMS,
-  OFFERED_VERSION,
-  OFFICIAL_BASE,
-  releaseOf,
-  withoutLogin,
-} from '../toolchain/release';
+import { KNOWN_SUMS, OFFERED_VERSIONS, refuseUnsafeBase, releaseBase, releaseOf } from '../toolchain/release';
+import { chosenMirror } from '../settings/chosen-etcd';
 import { runProgram } from '../base/programs/run';
 import { targetOf } from '../toolchain/target';
 import { supportedVersion } from '../toolchain/version';
@@ -29,9 +23,8 @@ async function install(typedVersion: string): Promise<{ version: string; path: s
   const target = targetOf(platform, arch);
   if (!target)
     throw new Failure('UNSUPPORTED_HERE', { action: 'download-etcd', platform: `${platform}-${arch}` });
-  const base = env['QUORATE_RELEASE_BASE'] ?? OFFICIAL_BASE;
-  if (!URL.canParse(base) || !isSafeBase(new URL(base)))
-    throw new Failure('DOWNLOAD_FAILED', { url: withoutLogin(base), reason: { kind: 'insecure' } });
+  const base = releaseBase(await chosenMirror(dataFolderPath()), env);
+  refuseUnsafeBase(base);
   // Locked, because a running app may install something at the same time.
   const data = await openDataFolder(dataFolderPath(), 'serve');
   try {
@@ -50,7 +43,7 @@ async function install(typedVersion: string): Promise<{ version: string; path: s
 
 // Node also exits when a promise can never settle.
 process.exitCode = 1;
-install(process.argv[2] ?? OFFERED_VERSION).then(
+install(process.argv[2] ?? OFFERED_VERSIONS[0]).then(
   (installed) => {
     process.stdout.write(`${JSON.stringify(installed)}\n`);
     process.exitCode = 0;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Failure } from '../base/failure';
 import { type Log, silentLog } from '../base/log';
+import { chosenMirror } from './chosen-etcd';
 import { defaultSettings, SettingsStore } from './settings';
 
 const readable = { problem: null };
@@ -78,6 +79,7 @@ it('settings that an older app wrote hold as they were, and are written with the
     theme: 'dark',
     interfaceSize: 100,
     etcdPaths: ['/opt/etcd'],
+    mirror: '',
     refreshMs: 500,
     columns: {},
     tour: 'kill',
@@ -85,7 +87,7 @@ it('settings that an older app wrote hold as they were, and are written with the
   expect(store.state.value).toEqual({ ...kept, problem: null });
   store.update({ refreshMs: 2000 });
   const written = await readFile(join(folder, 'settings.json'), 'utf8');
-  expect(JSON.parse(written)).toEqual({ version: 2, ...kept, refreshMs: 2000 });
+  expect(JSON.parse(written)).toEqual({ version: 3, ...kept, refreshMs: 2000 });
   expect(new SettingsStore(folder, silentLog).state.value).toEqual({
     ...kept,
     refreshMs: 2000,
@@ -100,6 +102,7 @@ it('settings of format 1 without an own etcd open whole, and then keep several',
     theme: 'light',
     interfaceSize: 125,
     etcdPaths: [],
+    mirror: '',
     refreshMs: 1000,
     columns: { watch: { shown: {}, widths: { key: 200 }, sort: null } },
     tour: 'done',
@@ -109,11 +112,36 @@ it('settings of format 1 without an own etcd open whole, and then keep several',
   expect(new SettingsStore(folder, silentLog).state.value.etcdPaths).toEqual(['/a', '/b']);
 });
 
+it('settings of format 2 open whole, and then keep a mirror', async () => {
+  await writeFile(join(folder, 'settings.json'), await sample('settings-v2.json'));
+  new SettingsStore(folder, silentLog).update({ mirror: 'https://mirror.example/etcd' });
+  expect(new SettingsStore(folder, silentLog).state.value).toEqual({
+    theme: 'dark',
+    interfaceSize: 110,
+    etcdPaths: ['/a', '/b'],
+    mirror: 'https://mirror.example/etcd',
+    refreshMs: 500,
+    columns: { watch: { shown: {}, widths: { key: 200 }, sort: null } },
+    tour: 'put',
+    problem: null,
+  });
+  expect(await chosenMirror(folder)).toBe('https://mirror.example/etcd');
+});
+
+it.each([
+  'http://mirror.example',
+  'mirror.example',
+  'https://me:secret@mirror.example',
+  'https://a.example?token=x',
+])('a mirror at %s is refused', (mirror) => {
+  expect(() => new SettingsStore(folder, silentLog).update({ mirror })).toThrow('BAD_INPUT');
+});
+
 it('settings of a newer app are said to be that and left alone: the defaults hold, and changes last until the end', async () => {
   const file = join(folder, 'settings.json');
   const bytes = await sample('settings-v99.json');
   await writeFile(file, bytes);
-  const problem = { code: 'FILE_NEWER', data: { path: file, version: 99, known: 2 } };
+  const problem = { code: 'FILE_NEWER', data: { path: file, version: 99, known: 3 } };
   const store = new SettingsStore(folder, silentLog);
   expect(store.state.value).toEqual({ ...defaultSettings, problem });
   expect(store.update({ theme: 'dark' })).toEqual({ ...defaultSettings, theme: 'dark' });

@@ -12,6 +12,7 @@ export const defaultSettings: Settings = {
   theme: 'system',
   interfaceSize: 100,
   etcdPaths: [],
+  mirror: '',
   refreshMs: 1000,
   columns: {},
   tour: 'kill',
@@ -20,13 +21,18 @@ export const defaultSettings: Settings = {
 /** The settings on disk. Settings that a later version adds are missing there and get their default. */
 const stored = v.partial(settingsValues);
 
+/** Format 2 had no mirror. */
+const storedV2 = v.omit(stored, ['mirror']);
+
 /** Format 1 had one path for the user's own etcd. Its other fields are those of format 2. */
 const storedV1 = v.looseObject({ etcdPath: v.nullish(v.string()) });
 
 /** `settings.json`. To change it, see `FileFormat`. The first apps wrote no version. */
-export const settingsFormat = FileFormat.first(storedV1).next(stored, ({ etcdPath, ...others }) =>
-  v.parse(stored, { ...others, etcdPaths: etcdPath ? [etcdPath] : [] }),
-);
+export const settingsFormat = FileFormat.first(storedV1)
+  .next(storedV2, ({ etcdPath, ...others }) =>
+    v.parse(storedV2, { ...others, etcdPaths: etcdPath ? [etcdPath] : [] }),
+  )
+  .next(stored, (settings) => settings);
 
 /** Some of the settings; undefined ones stay unchanged. */
 export type SettingsChange = v.InferOutput<typeof stored>;
@@ -77,6 +83,7 @@ function changed(settings: Settings, change: SettingsChange): Settings {
     theme: change.theme ?? settings.theme,
     interfaceSize: change.interfaceSize ?? settings.interfaceSize,
     etcdPaths: change.etcdPaths ?? settings.etcdPaths,
+    mirror: change.mirror ?? settings.mirror,
     refreshMs: change.refreshMs ?? settings.refreshMs,
     columns: { ...settings.columns, ...change.columns },
     tour: change.tour ?? settings.tour,

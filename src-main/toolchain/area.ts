@@ -12,6 +12,10 @@ export function toolchainArea(
     rescan: os.rescan.handler(async () => {
       await toolchain.rescan();
     }),
+    admit: os.admit.handler(async ({ input }) => {
+      const { path, version } = await toolchain.admit(input.path);
+      return { path, version };
+    }),
     download: os.download.handler(({ input }) => ({ job: toolchain.download(input.version) })),
     installPackage: os.installPackage.handler(() => ({ job: toolchain.installPackage() })),
     remove: os.remove.handler(async ({ input }) => {

@@ -88,7 +88,7 @@ async function look(candidate: Candidate, places: SearchPaths, prober: Prober): 
 }
 
 /** The user's path is listed even when nothing is there, to show its problem. */
-async function namedByUser(typed: string, { suffix }: SearchPaths): Promise<Candidate> {
+export async function namedByUser(typed: string, { suffix }: SearchPaths): Promise<Candidate> {
   const etcdPath = withHome(typed);
   const isFolder = (await stat(etcdPath).catch(() => null))?.isDirectory() ?? false;
   const inFolder = [join(etcdPath, `etcd${suffix}`), join(etcdPath, 'bin', `etcd${suffix}`)];
@@ -125,14 +125,18 @@ async function candidate(
   return { path: identity, source, home, folders: [dirname(path), dirname(identity)] };
 }
 
+/** Homebrew keeps each version in a folder of its own, which an upgrade deletes. Captures its prefix and the formula. */
+const IN_CELLAR = /^(.*)\/Cellar\/([^/]+)\/[^/]+\/bin\/etcd$/;
+
 /**
  * Follows links, so that each binary is listed once. Keeps a link to a program with another name: snap, mise and the
- * like are one program that acts by the name it is called with. Keeps an untrusted link too, so that it is refused.
+ * like are one program that acts by the name it is called with. Keeps an untrusted link too, so that it is refused,
+ * and Homebrew's link, which outlasts an upgrade.
  */
 async function resolveLinks(path: string): Promise<string> {
   if (await isUntrustedPath(path)) return path;
   const target = await realpath(path).catch(() => path);
-  return basename(target) === basename(path) ? target : path;
+  return basename(target) === basename(path) && !IN_CELLAR.test(target) ? target : path;
 }
 
 function distinct(candidates: readonly Candidate[]): Candidate[] {
@@ -165,8 +169,17 @@ async function isExecutable(path: string): Promise<boolean> {
   );
 }
 
-/** A downloaded etcd moves with the data folder. Returns its path in `ownFolder` if it is there, and `path` is gone or in another data folder. */
+/**
+ * A downloaded etcd moves with the data folder. Returns its path in `ownFolder` if it is there, and `path` is gone or in another
+ * data folder. A path into Homebrew's cellar becomes Homebrew's link, if that leads to it or an upgrade has deleted it.
+ */
 export async function afterMove(path: string, ownFolder: string): Promise<string> {
+  const [, prefix, formula] = IN_CELLAR.exec(path) ?? [];
+  if (prefix !== undefined && formula === 'etcd') {
+    const link = join(prefix, 'bin', 'etcd');
+    const target = await realpath(link).catch(() => null);
+    return target === path || (target !== null && !(await isFile(path))) ? link : path;
+  }
   const home = dirname(path);
   if (basename(dirname(home)) !== basename(ownFolder)) return path;
   if ((await isFile(path)) && !(await isFile(join(home, '../../format')))) return path;

@@ -8,6 +8,7 @@ import { connect as connectSecure } from 'node:tls';
 import type { DownloadReason } from '@shared/contract/base/reasons';
 import { lookup } from '../etcd/client/dials/lookups';
 import { ALGORITHMS } from '../etcd/tls/algorithms';
+import { systemCas } from '../etcd/tls/certificates';
 import { checkServerName, serverNameOf } from '../etcd/tls/server-name';
 import { truncated } from '../base/bytes/truncate';
 import type { Environment } from '../base/programs/user-environment';
@@ -78,11 +79,12 @@ async function dial(url: URL, signal: AbortSignal): Promise<Socket> {
   return socket;
 }
 
-/** Starts TLS on a connection. */
+/** Starts TLS on a connection. A company's proxy or mirror has a certificate from a CA that only the system knows. */
 function secured(socket: Socket, url: URL): Socket {
   return connectSecure({
     ...ALGORITHMS,
     ...VERIFIED,
+    ca: systemCas(),
     socket,
     host: hostOf(url),
     servername: serverNameOf(url.hostname),

@@ -78,8 +78,8 @@ export class Prober {
     const found = await headerOf(path);
     if (found === null) throw unusable(path, { kind: 'no-program' });
     if (found === 'script' || target === null || sameTarget(found, target)) return;
-    // Apple's Rosetta runs Intel programs.
-    if (found.system === 'darwin' && target.system === 'darwin') return;
+    // macOS and Windows on ARM run Intel programs, too.
+    if (found.system === target.system && target.system !== 'linux') return;
     throw wrongArchitecture(path, found, target);
   }
 

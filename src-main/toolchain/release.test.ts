@@ -1,15 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Version } from './version';
 import { readVersion } from './version';
-import {
-  isSafeBase,
-  KNOWN_SUMS,
-  OFFERED_VERSION,
-  OFFICIAL_BASE,
-  pinnedVersions,
-  readSums,
-  releaseOf,
-} from './release';
+import { isSafeBase, KNOWN_SUMS, OFFICIAL_BASE, pinnedVersions, readSums, releaseOf } from './release';
 
 function version(text: string): Version {
   const read = readVersion(text);
@@ -44,13 +36,13 @@ it('sums are read from what sha256sum prints, in text and binary mode', () => {
   ]);
 });
 
-it('the sums of the version offered first are known', () => {
+it('a version counts as pinned only for the systems whose sums are known', () => {
   for (const system of ['linux', 'darwin'] as const) {
     for (const machine of ['amd64', 'arm64']) {
       const target = { system, machine };
-      const { archive } = releaseOf(version(OFFERED_VERSION), target, OFFICIAL_BASE);
+      const { archive } = releaseOf(version('3.6.14'), target, OFFICIAL_BASE);
       expect(KNOWN_SUMS.get(archive)).toMatch(/^[0-9a-f]{64}$/);
-      expect(pinnedVersions(target, KNOWN_SUMS)).toContain(OFFERED_VERSION);
+      expect(pinnedVersions(target, KNOWN_SUMS)).toContain('3.6.14');
     }
   }
   // Nobody whom we could ask vouches for these but the release page.

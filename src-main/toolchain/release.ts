@@ -1,16 +1,18 @@
 import { isLoopback } from '@shared/loopback';
+import { Failure } from '../base/failure';
+import type { Environment } from '../base/programs/user-environment';
 import type { Target } from './target';
 import { targetText } from './target';
 import type { Version } from './version';
 
-/** The version offered by default. */
-export const OFFERED_VERSION = '3.6.14';
+/** The versions offered for download, the default first. Earlier patches can corrupt data, and let a user bypass a role. */
+export const OFFERED_VERSIONS = ['3.6.18', '3.7.5'] as const;
 
-/** Where etcd's project publishes; the environment variable QUORATE_RELEASE_BASE sets another place (a mirror). */
+/** Where etcd's project publishes. */
 export const OFFICIAL_BASE = 'https://github.com/etcd-io/etcd/releases/download';
 
 /**
- * SHA-256 by archive, as published with the offered version. They are checked in addition to the release's own
+ * SHA-256 by archive, as published with their release. They are checked in addition to the release's own
  * SHA256SUMS, to detect a release page or mirror that was tampered with, checksums included.
  */
 export const KNOWN_SUMS: ReadonlyMap<string, string> = new Map([
@@ -31,6 +33,19 @@ export function pinnedVersions(target: Target, knownSums: ReadonlyMap<string, st
 /** Whether nobody on the way can change what is downloaded from there: it is encrypted, or does not leave the machine. */
 export function isSafeBase({ protocol, hostname }: URL): boolean {
   return protocol === 'https:' || isLoopback(hostname);
+}
+
+/** Where releases come from: the mirror in the settings, else that of QUORATE_RELEASE_BASE, else the project's own page. */
+export function releaseBase(mirror: string | undefined, environment: Environment): string {
+  return mirror !== undefined && mirror !== ''
+    ? mirror
+    : (environment['QUORATE_RELEASE_BASE'] ?? OFFICIAL_BASE);
+}
+
+/** Throws DOWNLOAD_FAILED for a mirror that anyone on the way could speak for. */
+export function refuseUnsafeBase(base: string): void {
+  if (!URL.canParse(base) || !isSafeBase(new URL(base)))
+    throw new Failure('DOWNLOAD_FAILED', { url: withoutLogin(base), reason: { kind: 'insecure' } });
 }
 
 /** An address for people to read: without the user and password of a mirror, also when it is not a valid URL. */

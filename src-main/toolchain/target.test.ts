@@ -53,6 +53,11 @@ it('the program that runs this test is built for this machine', () => {
   expect(readHeader(header)).toEqual(targetOf(process.platform, process.arch));
 });
 
+it('Windows on ARM takes the amd64 etcd, which it emulates', () => {
+  expect(targetOf('win32', 'arm64')).toEqual({ system: 'windows', machine: 'amd64' });
+  expect(targetOf('darwin', 'arm64')).toEqual({ system: 'darwin', machine: 'arm64' });
+});
+
 it('a machine without etcd releases is no target', () => {
   expect(targetOf('linux', 'arm')).toBeNull();
   expect(targetOf('freebsd', 'x64')).toBeNull();

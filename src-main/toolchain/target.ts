@@ -19,7 +19,8 @@ const MACHINES: Readonly<Record<string, string>> = {
 /** Converts Node's terms for this machine to a target; null when etcd has no releases for it. */
 export function targetOf(platform: string, arch: string): Target | null {
   const system = SYSTEMS[platform];
-  const machine = MACHINES[arch];
+  // etcd has no release for Windows on ARM, which emulates amd64.
+  const machine = MACHINES[platform === 'win32' && arch === 'arm64' ? 'x64' : arch];
   return system && machine ? { system, machine } : null;
 }
 

@@ -1,3 +1,4 @@
+import { delimiter } from 'node:path';
 import type { BusyAction } from '@shared/contract/base/reasons';
 import type { ToolchainState } from '@shared/contract/toolchain';
 import { errorText, Failure } from '../base/failure';
@@ -10,15 +11,15 @@ import type { Jobs } from '../jobs/jobs';
 import type { JobStart } from '../jobs/running-job';
 import { downloadReasonOf, STALL_MS } from './download';
 import type { FoundEtcd, SearchPaths } from './find';
-import { afterMove, findEtcds, inspect, isFile } from './find';
+import { afterMove, findEtcds, inspect, isFile, namedByUser } from './find';
 import { clearStaging, installRelease, removeVersion } from './install';
 import { Prober } from './probe';
 import {
-  isSafeBase,
   KNOWN_SUMS,
-  OFFERED_VERSION,
-  OFFICIAL_BASE,
+  OFFERED_VERSIONS,
   pinnedVersions,
+  refuseUnsafeBase,
+  releaseBase,
   releaseOf,
   withoutLogin,
 } from './release';
@@ -45,11 +46,11 @@ export interface ToolchainOptions {
   readonly log: Log;
   /**
    * The process's own by default. HTTPS_PROXY, HTTP_PROXY and NO_PROXY control how to download,
-   * QUORATE_RELEASE_BASE from where; see OFFICIAL_BASE.
+   * QUORATE_RELEASE_BASE from where; see `releaseBase`.
    */
   readonly environment?: Environment;
-  /** Takes precedence over QUORATE_RELEASE_BASE. */
-  readonly releaseBase?: string;
+  /** The mirror in the settings; empty for none. */
+  readonly mirror?: Live<string>;
   /** Node's names for this machine. */
   readonly platform?: NodeJS.Platform;
   readonly arch?: string;
@@ -78,6 +79,8 @@ export class Toolchain implements Disposable {
   readonly #store = new DisposableStore();
   readonly #prober: Prober;
   readonly #state: LiveValue<ToolchainState>;
+  readonly #admitted = new Set<string>();
+  #commandPath = '';
   #found: readonly FoundEtcd[] = [];
   #package: SystemPackage | null = null;
   /** The latest installation. */
@@ -109,6 +112,7 @@ export class Toolchain implements Disposable {
     this.#prober = new Prober({ run, environment, target: this.#target, signal: closing.signal });
     this.#state = new LiveValue(this.#snapshot());
     this.#store.add(options.users.onChange(() => this.#publish()));
+    if (options.mirror) this.#store.add(options.mirror.onChange(() => this.#publish()));
     this.#store.add(options.etcdPaths.onChange(() => void this.rescan()));
     this.#scan = this.#prepare().then(() => this.#look());
   }
@@ -123,7 +127,7 @@ export class Toolchain implements Disposable {
   }
 
   /**
-   * The etcd at `path`, which must be an installed one or one that a cluster uses; null for the preferred one.
+   * The etcd at `path`, which must be installed, admitted or used by a cluster; null for the preferred one.
    * Checks the file again, and scans every place when it is missing. Throws ETCD_MISSING, and for an unusable one
    * its problem: ETCD_UNUSABLE, ETCD_TOO_OLD, WRONG_ARCHITECTURE, NOT_PERMITTED.
    */
@@ -132,6 +136,19 @@ export class Toolchain implements Disposable {
     const found = await inspect(chosen, this.#places(), this.#prober);
     if (found.problem) throw new Failure(found.problem.code, found.problem.data);
     return { path: found.path, version: found.version ?? '', etcdctl: found.etcdctl };
+  }
+
+  /** Lets clusters use the etcd in a file or folder that the user named, until the engine ends. Throws NOT_FOUND, and as `resolve`. */
+  async admit(typed: string): Promise<ResolvedEtcd> {
+    const { path } = await namedByUser(typed, this.#places());
+    if (!(await isFile(path))) throw new Failure('NOT_FOUND', { what: 'etcd', name: typed });
+    this.#admitted.add(path);
+    return this.resolve(path);
+  }
+
+  /** Makes later scans search this PATH before the engine's own: that of the latest command. */
+  lookFirstIn(searchPath: string): void {
+    this.#commandPath = searchPath;
   }
 
   /** Where an etcd that was saved as `path` is now; see `afterMove`. */
@@ -163,8 +180,7 @@ export class Toolchain implements Disposable {
     if (!target)
       throw new Failure('UNSUPPORTED_HERE', { action: 'download-etcd', platform: `${platform}-${arch}` });
     const base = this.#base();
-    if (!URL.canParse(base) || !isSafeBase(new URL(base)))
-      throw new Failure('DOWNLOAD_FAILED', { url: withoutLogin(base), reason: { kind: 'insecure' } });
+    refuseUnsafeBase(base);
     const release = releaseOf(version, target, base);
     const network = { environment: this.#environment, stallMs };
     const install = { release, target, folder, knownSums, network, prober: this.#prober };
@@ -226,7 +242,7 @@ export class Toolchain implements Disposable {
   }
 
   #base(): string {
-    return this.#options.releaseBase ?? this.#environment.QUORATE_RELEASE_BASE ?? OFFICIAL_BASE;
+    return releaseBase(this.#options.mirror?.value, this.#environment);
   }
 
   /** The path to use, of an existing file. Scans every place again before it gives up. */
@@ -245,7 +261,7 @@ export class Toolchain implements Disposable {
   }
 
   #usedPath(path: string): string | null {
-    return this.#options.users.value.has(path) ? path : null;
+    return this.#options.users.value.has(path) || this.#admitted.has(path) ? path : null;
   }
 
   #find(path: string): FoundEtcd | null {
@@ -295,7 +311,12 @@ export class Toolchain implements Disposable {
   #places(): SearchPaths {
     const { etcdPaths, folder, path, platform = process.platform } = this.#options;
     const suffix = platform === 'win32' ? '.exe' : '';
-    return { etcdPaths: etcdPaths.value, folder, searchPath: path, suffix };
+    return {
+      etcdPaths: etcdPaths.value,
+      folder,
+      searchPath: [this.#commandPath, path].join(delimiter),
+      suffix,
+    };
   }
 
   #snapshot(): ToolchainState {
@@ -308,7 +329,7 @@ export class Toolchain implements Disposable {
       installs,
       preferred: this.#preferred(),
       job: this.#job?.id ?? null,
-      offered: OFFERED_VERSION,
+      offered: [...OFFERED_VERSIONS],
       pinned: this.#target ? pinnedVersions(this.#target, this.#options.knownSums ?? KNOWN_SUMS) : [],
       releaseHost: URL.canParse(this.#base()) ? new URL(this.#base()).host : withoutLogin(this.#base()),
       systemPackage: offer && { command: offer.command, runnable: offer.runnable },

@@ -18,6 +18,7 @@ const defaults: Settings = {
   theme: 'system',
   interfaceSize: 100,
   etcdPaths: [],
+  mirror: '',
   refreshMs: 1000,
   columns: {},
   tour: 'done',

@@ -20,7 +20,7 @@ const nothing: ToolchainState = {
   installs: [],
   preferred: null,
   job: null,
-  offered: '3.6.14',
+  offered: ['3.6.14', '3.7.5'],
   pinned: ['3.6.14'],
   releaseHost: 'github.com',
   systemPackage: null,
@@ -47,12 +47,20 @@ test('the offered version is there to be downloaded with one press', async () =>
   expect(download).toHaveBeenCalledWith({ version: '3.6.14' });
 });
 
+test('another offered version is chosen with one press', async () => {
+  const wrapper = await show(nothing);
+  await wrapper.get('[role="group"] button:last-child').trigger('click');
+  expect(download).not.toHaveBeenCalled();
+  await wrapper.get('form').trigger('submit');
+  expect(download).toHaveBeenCalledWith({ version: '3.7.5' });
+});
+
 test('any version can be typed, and what is none is refused before it is asked for', async () => {
   const wrapper = await show(nothing);
   await wrapper.get('input').setValue('latest');
   await wrapper.get('form').trigger('submit');
   expect(download).not.toHaveBeenCalled();
-  expect(wrapper.get('[role="alert"]').text()).toContain('3.6.14');
+  expect(wrapper.get('[role="alert"]').text()).toContain('3.6.18');
   await wrapper.get('input').setValue('v3.5.33');
   await wrapper.get('form').trigger('submit');
   expect(download).toHaveBeenCalledWith({ version: '3.5.33' });

@@ -25,11 +25,12 @@ const hasPackage = computed(() =>
   toolchain.installs.some(({ source, problem }) => source === 'path' && problem === null),
 );
 
-/** null until the user types. Meanwhile the field shows the offered version, unless that is already installed. */
+/** null until the user types. Meanwhile the field shows the default version, unless that is already installed. */
 const typed = ref<string | null>(null);
-const offered = computed(() => toolchain.state?.offered ?? '');
+const offered = computed(() => toolchain.state?.offered ?? []);
+const usual = computed(() => offered.value[0] ?? '');
 const text = computed({
-  get: () => typed.value ?? (isPresent(offered.value) ? '' : offered.value),
+  get: () => typed.value ?? (isPresent(usual.value) ? '' : usual.value),
   set: (value: string) => (typed.value = value),
 });
 const version = computed(() => parseVersion(text.value));
@@ -64,13 +65,13 @@ function start(): void {
         :hint="hint"
         :error="error"
       >
-        <div class="flex gap-2">
+        <div class="flex flex-wrap items-center gap-2">
           <UiTextInput
             :id="id"
             v-model="text"
             class="max-w-36"
             mono
-            :placeholder="offered"
+            :placeholder="usual"
             :invalid="invalid"
             :described-by="describedBy"
           />
@@ -82,6 +83,12 @@ function start(): void {
           >
             {{ t('toolchain.download.start') }}
           </UiButton>
+          <div role="group" :aria-label="t('toolchain.download.offered')" class="flex items-center gap-1">
+            <span class="text-xs text-ink-muted">{{ t('toolchain.download.offered') }}</span>
+            <UiButton v-for="each in offered" :key="each" size="sm" variant="ghost" @click="text = each">
+              {{ each }}
+            </UiButton>
+          </div>
         </div>
       </UiField>
     </form>

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { isLoopback } from '../loopback';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 import { MAX_FIELD } from './contents';
@@ -21,12 +22,24 @@ export type TourStep = v.InferOutput<typeof tourStep>;
 /** The sizes in which the window can be drawn, in percent. */
 export const INTERFACE_SIZES = [90, 100, 110, 125, 150] as const;
 
+/**
+ * Whether a text may be the mirror in the settings: an https address, or an http one of this machine; empty for none. It has no
+ * password, because an audience's windows get the settings, too.
+ */
+export function isMirror(text: string): boolean {
+  const [, scheme, host = ''] =
+    /^(https?):\/\/([\w.-]+|\[[\da-f:]+\])(?::\d{1,5})?(?:\/[^\s?#]*)?$/i.exec(text) ?? [];
+  return text === '' || scheme?.toLowerCase() === 'https' || isLoopback(host);
+}
+
 export const settingsValues = v.object({
   theme: v.picklist(['system', 'light', 'dark']),
   /** The zoom of the whole window, in percent. */
   interfaceSize: v.picklist(INTERFACE_SIZES),
   /** Folders or files of the user's own etcds, the preferred one first. */
   etcdPaths: v.array(v.string()),
+  /** Where to download etcd from, instead of its project's page; empty for that page. */
+  mirror: v.pipe(v.string(), v.check(isMirror)),
   /** How often to ask for the members' status, in milliseconds. */
   refreshMs: v.pipe(v.number(), v.integer(), v.minValue(250), v.maxValue(60_000)),
   /** The columns of each list that the user changed, by its name. */

@@ -48,8 +48,8 @@ export const toolchainState = v.object({
   preferred: v.nullable(v.string()),
   /** The job of the latest installation, even if it was dismissed; null when there was none. */
   job: v.nullable(v.string()),
-  /** The version offered by default for download. */
-  offered: v.string(),
+  /** The versions offered for download, one for each minor version. The first is the default. */
+  offered: v.array(v.string()),
   /** The versions whose checksum for this machine is part of the app. The release page alone vouches for others. */
   pinned: v.array(v.string()),
   /** Where releases are downloaded from. */
@@ -63,6 +63,10 @@ export const toolchain = {
   watch: live(v.object({}), toolchainState),
   /** Scans every place again. */
   rescan: procedure.output(v.void()),
+  /** Checks the etcd in a file or folder that the user named, and lets clusters use it until the engine ends. Changes no setting. */
+  admit: procedure
+    .input(v.object({ path: v.string() }))
+    .output(v.object({ path: v.string(), version: v.string() })),
   /** Starts the job that installs an official release, and returns its ID. */
   download: procedure.input(v.object({ version: v.string() })).output(v.object({ job: v.string() })),
   /** Starts the job that installs the system's package (as root only), and returns its ID. */

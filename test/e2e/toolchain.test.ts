@@ -51,6 +51,16 @@ describe('a window without an etcd', () => {
     await app.page.getByText(`local, etcd ${server.version}`).waitFor();
   });
 
+  it('downloads from the mirror that was saved in the settings', async () => {
+    const { page } = app;
+    await page.getByRole('navigation').getByRole('button', { name: 'Settings' }).click();
+    await page.getByLabel('Mirror for downloads').fill(`${server.base}/of-the-company`);
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Save', exact: true, disabled: true }).waitFor();
+    await download();
+    await expect.poll(() => server.requests[0]).toBe(`/of-the-company/v${server.version}/SHA256SUMS`);
+  });
+
   it(
     'shows how far a download is, and keeps nothing of one that was cancelled',
     { tags: ['long'] },

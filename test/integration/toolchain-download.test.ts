@@ -4,6 +4,7 @@ import { promisify } from 'node:util';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { Job } from '@shared/contract/jobs';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { LiveValue } from '../../src-main/base/live';
 import { firstEtcd } from '../support/etcd/etcd';
 import { freePorts } from '../support/ports';
 import type { ReleaseFault } from '../support/release-server';
@@ -30,7 +31,7 @@ afterEach(() => machine.dispose());
 
 describe('downloading a release', () => {
   it('installs it, tells how far it is, and prefers it', async () => {
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     const seen: (Job | null)[] = [];
     const subscription = machine.jobs.state.onChange(() => seen.push(machine.jobOf(toolchain)));
     const id = toolchain.download(`v${server.version}`);
@@ -64,6 +65,17 @@ describe('downloading a release', () => {
     expect(stdout).toContain(`etcd Version: ${server.version}`);
   });
 
+  it('offers the latest 3.6 and 3.7, from the mirror in the settings before that of the environment', async () => {
+    const mirror = new LiveValue('');
+    const { state } = await machine.open({
+      mirror,
+      environment: { QUORATE_RELEASE_BASE: 'http://127.0.0.1:1' },
+    });
+    expect(state.value).toMatchObject({ offered: ['3.6.18', '3.7.5'], releaseHost: '127.0.0.1:1' });
+    mirror.value = server.base;
+    expect(state.value.releaseHost).toBe(new URL(server.base).host);
+  });
+
   it('takes nothing over http from elsewhere, and asks nobody there', async () => {
     const toolchain = await machine.open({
       environment: { QUORATE_RELEASE_BASE: 'http://mirror.example/etcd' },
@@ -84,7 +96,7 @@ describe('downloading a release', () => {
     ['DOWNLOAD_FAILED', () => 'me:hunter2@mirror.example/etcd'],
     ['RELEASE_NOT_FOUND', () => `${server.base.replace('//', '//me:hunter2@')}/none`],
   ])('never repeats the password of a mirror: %s, case %#', async (code, base) => {
-    const toolchain = await machine.open({ releaseBase: base() });
+    const toolchain = await machine.open({ mirror: new LiveValue(base()) });
     const download = async () => {
       toolchain.download('3.6.99');
       return machine.endOf(toolchain);
@@ -104,7 +116,7 @@ describe('downloading a release', () => {
 
   it('keeps versions side by side, and does not fetch again what is there', { tags: ['long'] }, async () => {
     await machine.fakeEtcd('etcd/3.5.2/etcd', '3.5.2');
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     toolchain.download(server.version);
     await machine.endOf(toolchain);
     expect(toolchain.state.value.installs.map(({ version }) => version).sort()).toEqual(
@@ -118,7 +130,7 @@ describe('downloading a release', () => {
 
   it('replaces a version that does not work', { tags: ['long'] }, async () => {
     const path = await machine.script(`etcd/${server.version}/etcd`, 'exit 1');
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     toolchain.download(server.version);
     expect(await machine.endOf(toolchain)).toMatchObject({ status: { state: 'done' } });
     expect(toolchain.state.value.installs).toMatchObject([{ path, version: server.version, problem: null }]);
@@ -152,7 +164,7 @@ describe('downloading a release', () => {
     async (fault, code, reason) => {
       server.fault = fault;
       const toolchain = await machine.open({
-        releaseBase: server.base,
+        mirror: new LiveValue(server.base),
         stallMs: ['hang', 'silent'].includes(fault) ? 300 : 30_000,
       });
       toolchain.download(server.version);
@@ -167,7 +179,7 @@ describe('downloading a release', () => {
 
   it('says which sum was expected and which was found', async () => {
     server.fault = 'wrong-sums';
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     toolchain.download(server.version);
     expect(failureOf(await machine.endOf(toolchain))).toEqual({
       code: 'CHECKSUM_MISMATCH',
@@ -182,7 +194,7 @@ describe('downloading a release', () => {
   it('notices a release whose sums were exchanged with it, when its sum is known', async () => {
     const known = 'a'.repeat(64);
     const toolchain = await machine.open({
-      releaseBase: server.base,
+      mirror: new LiveValue(server.base),
       knownSums: new Map([[server.archive(), known]]),
     });
     toolchain.download(server.version);
@@ -201,7 +213,7 @@ describe('downloading a release', () => {
   });
 
   it('refuses an etcd that prints another version than was asked for', { tags: ['long'] }, async () => {
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     toolchain.download('3.99.0');
     expect(failureOf(await machine.endOf(toolchain))).toEqual({
       code: 'ARCHIVE_UNUSABLE',
@@ -212,7 +224,7 @@ describe('downloading a release', () => {
 
   it('says so when the server cannot be reached', async () => {
     const [port] = await freePorts(1);
-    const toolchain = await machine.open({ releaseBase: `http://127.0.0.1:${port ?? 0}` });
+    const toolchain = await machine.open({ mirror: new LiveValue(`http://127.0.0.1:${port ?? 0}`) });
     toolchain.download(server.version);
     expect(failureOf(await machine.endOf(toolchain))).toMatchObject({
       code: 'DOWNLOAD_FAILED',
@@ -222,7 +234,7 @@ describe('downloading a release', () => {
 
   it('can be cancelled midway, and leaves nothing', async () => {
     server.fault = 'slow';
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     const id = toolchain.download(server.version);
     await until('the first bytes came', () => {
       server.release();
@@ -238,7 +250,7 @@ describe('downloading a release', () => {
 
   it('is cancelled when the app closes, and leaves nothing', async () => {
     server.fault = 'hang';
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     toolchain.download(server.version);
     await until('half of it came', () => machine.received(toolchain) > 0);
     await machine.jobs.dispose();
@@ -247,7 +259,7 @@ describe('downloading a release', () => {
 
   it('refuses a second job while one is under way', { tags: ['long'] }, async () => {
     server.fault = 'silent';
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     const id = toolchain.download(server.version);
     expect(() => toolchain.download('3.5.0')).toThrow(
       expect.objectContaining({
@@ -269,7 +281,7 @@ describe('downloading a release', () => {
     ['../../3.6.14', 'VERSION_INVALID'],
     ['3.3.27', 'ETCD_TOO_OLD'],
   ])('refuses the version %j as %s', async (version, code) => {
-    const toolchain = await machine.open({ releaseBase: server.base });
+    const toolchain = await machine.open({ mirror: new LiveValue(server.base) });
     expect(() => toolchain.download(version)).toThrow(expect.objectContaining({ code }));
     expect(toolchain.state.value.job).toBeNull();
   });

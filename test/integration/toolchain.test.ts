@@ -74,6 +74,25 @@ describe('looking for etcd', () => {
     expect(toolchain.state.value.preferred).toBe(join(machine.home, 'bin', 'etcd'));
   });
 
+  it('keeps Homebrew’s link, so that a cluster has its etcd after an upgrade', async () => {
+    const link = join(machine.home, 'bin', 'etcd');
+    const brew = async (version: string) => {
+      for (const folder of ['Cellar', 'bin'])
+        await rm(join(machine.home, folder), { recursive: true, force: true });
+      const target = await machine.fakeEtcd(`Cellar/etcd/${version}/bin/etcd`, version);
+      await mkdir(join(machine.home, 'bin'));
+      await symlink(target, link);
+      return target;
+    };
+    const versioned = await brew('3.6.9');
+    const toolchain = await machine.open({ path: join(machine.home, 'bin') });
+    expect(toolchain.state.value.preferred).toBe(link);
+    expect(await toolchain.locate(versioned)).toBe(link);
+    await brew('3.6.18');
+    expect(await toolchain.resolve(link)).toMatchObject({ version: '3.6.18' });
+    expect(await toolchain.locate(versioned)).toBe(link);
+  });
+
   it('takes etcdctl from PATH when there is none beside, and says so when there is none at all', async () => {
     const alone = await machine.fakeEtcd('alone/etcd', '3.5.3');
     machine.etcdPaths.value = [alone];

@@ -123,9 +123,14 @@ const bundles = [
 
 let cached: string[] | null = null;
 
-/** The CAs of the runtime and of the system, as far as the runtime can list them; read once. */
+/** The CAs of the runtime and of the system, as far as the runtime can list them, and those of NODE_EXTRA_CA_CERTS; read once. */
 export function systemCas(): string[] {
-  cached ??= [...tls.rootCertificates, ...ofTheSystem()];
+  const extra = process.env['NODE_EXTRA_CA_CERTS'];
+  cached ??= [
+    ...tls.rootCertificates,
+    ...ofTheSystem(),
+    ...firstReadable(extra === undefined ? [] : [extra]),
+  ];
   return cached;
 }
 
@@ -133,7 +138,11 @@ function ofTheSystem(): readonly string[] {
   // Since Node 22.15 the runtime lists them on every system.
   if ('getCACertificates' in tls) return (tls.getCACertificates as (kind: 'system') => string[])('system');
   const named = process.env['SSL_CERT_FILE'];
-  for (const path of named === undefined ? bundles : [named]) {
+  return firstReadable(named === undefined ? bundles : [named]);
+}
+
+function firstReadable(paths: readonly string[]): readonly string[] {
+  for (const path of paths) {
     try {
       return [readRegularSync(path)];
     } catch {

@@ -2,6 +2,7 @@
 import { t } from '../../i18n/text';
 import EtcdInstaller from '../../toolchain/EtcdInstaller.vue';
 import EtcdInstalls from './EtcdInstalls.vue';
+import EtcdMirror from './EtcdMirror.vue';
 import EtcdPath from './EtcdPath.vue';
 import SettingsSection from './SettingsSection.vue';
 </script>
@@ -10,6 +11,7 @@ import SettingsSection from './SettingsSection.vue';
   <SettingsSection :title="t('toolchain.title')" :text="t('toolchain.text')">
     <EtcdInstalls />
     <EtcdInstaller />
+    <EtcdMirror />
     <EtcdPath />
   </SettingsSection>
 </template>

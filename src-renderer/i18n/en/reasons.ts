@@ -54,7 +54,8 @@ export default {
     untrusted: 'the server’s certificate is not trusted, perhaps because a proxy inspects the traffic',
     stalled: 'next to nothing arrived for {seconds} s',
     status: 'the server answered {status}',
-    insecure: 'a release is taken only over https, or from this machine: correct QUORATE_RELEASE_BASE',
+    insecure:
+      'a release is taken only over https, or from this machine: correct the mirror in the settings or in QUORATE_RELEASE_BASE',
     'insecure-redirect': 'the server redirects to an insecure address, {url}',
     redirects: 'more than {max} redirects',
     scheme: '{scheme} is not a scheme for downloads',

@@ -30,8 +30,17 @@ export default {
     vouched:
       'Checked against the release’s own SHA256SUMS, which come from {host} as the download does: whoever controls it vouches for both.',
     present: 'This version is already installed.',
-    invalid: 'Type a version like 3.6.14.',
+    invalid: 'Type a version like 3.6.18.',
     start: 'Download',
+    offered: 'Recommended:',
+  },
+  mirror: {
+    label: 'Mirror for downloads',
+    hint: 'For networks that block GitHub. The mirror needs a folder for each release, such as v3.6.18, with its archives and SHA256SUMS.',
+    placeholder: 'https://mirror.example.com/etcd',
+    invalid:
+      'Type an address that starts with https://, without a user or a query. Set QUORATE_RELEASE_BASE for a mirror that needs a password.',
+    save: 'Save',
   },
   package: {
     label: 'Or install the system’s package',

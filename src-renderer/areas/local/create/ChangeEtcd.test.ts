@@ -72,7 +72,7 @@ function dialogOf(part: Partial<Cluster>, preferred: string | null, ...installs:
     installs,
     preferred,
     job: null,
-    offered: '3.6.14',
+    offered: ['3.6.14'],
     pinned: [],
     releaseHost: '',
     systemPackage: null,

@@ -50,6 +50,7 @@ describe('the member table', () => {
       theme: 'system',
       etcdPaths: [],
       interfaceSize: 100,
+      mirror: '',
       refreshMs: 1000,
       problem: null,
       columns: { members },
