@@ -36,7 +36,6 @@ describe.each(transports)('connections over %s', (_name, serve) => {
     const endpoints = [...cluster.endpoints, `http://127.0.0.1:${dead}`];
     const more = { endpoints, user: null, password: null, tls, roundTripMs: 2000 };
     draft = { name: 'Staging', colour: 'teal', ...more };
-    const secrets = () => Promise.resolve(null);
     const host = {
       kind: 'serve',
       version: '1',
@@ -44,7 +43,7 @@ describe.each(transports)('connections over %s', (_name, serve) => {
       pickFile: null,
       launcher,
       terminal: false,
-      secrets,
+      secrets: null,
     } as const;
     const path = firstEtcd().folder;
     const settings = new SettingsStore(folder, silentLog);

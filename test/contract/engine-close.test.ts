@@ -23,8 +23,7 @@ while :; do sleep 0.1; done
 
 /** A host that offers a terminal and nothing else. */
 function hostOf() {
-  const secrets = () => Promise.resolve(null);
-  const capabilities = { openFolder: null, pickFile: null, launcher, terminal: true, secrets };
+  const capabilities = { openFolder: null, pickFile: null, launcher, terminal: true, secrets: null };
   return { kind: 'serve', version: '1', ...capabilities } as const;
 }
 

@@ -45,7 +45,6 @@ describe.each(transports)('a real engine over %s', (_name, serve) => {
       return Promise.resolve();
     };
     const pickFile = (title: string) => Promise.resolve(title === 'CA' ? '/etc/ca.pem' : null);
-    const secrets = () => Promise.resolve(null);
     const host = {
       kind: 'desktop',
       version: '1.2.3',
@@ -53,7 +52,7 @@ describe.each(transports)('a real engine over %s', (_name, serve) => {
       pickFile,
       launcher,
       terminal: false,
-      secrets,
+      secrets: null,
     } as const;
     const path = firstEtcd().folder;
     const settings = new SettingsStore(folder, silentLog);
