@@ -63,7 +63,7 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
         return { ending: namesOf(ending), staying: namesOf(staying), restarting: [] };
       },
       hasRunningCluster: derived(services.clusters.state, ({ clusters }) => clusters.some(isRunning)),
-      lookFirstIn: () => undefined,
+      lookFirstIn: (searchPath) => services.toolchain.lookFirstIn(searchPath),
       risks: async () =>
         (await Promise.all(areas.map(async (area) => area.risk?.()))).flatMap((risk) => risk ?? []),
       dispose: () => {

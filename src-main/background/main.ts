@@ -1,7 +1,7 @@
 import { startupErrorText } from '../base/host/startup-error';
 import { DisposableStore } from '../base/lifecycle';
 import { endOnSignals, exitCodeOf, fail } from '../hosting/exit';
-import { headlessHost } from '../serve/host';
+import { headlessHost } from '../hosting/headless-host';
 import { startHost } from '../hosting/start-host';
 import { isNeeded } from './needed';
 
@@ -12,13 +12,18 @@ async function main(dataFolder: string): Promise<void> {
   const end = endOnSignals(store);
   try {
     const host = { ...headlessHost(__dirname, false), kind: 'background' } as const;
-    const { engine, clients } = await startHost(dataFolder, host, store);
+    const { engine, clients, log } = await startHost(dataFolder, host, store);
     const { hasRunningCluster } = await engine;
     let isAwaited = true;
     const endIfNotNeeded = () => {
       if (!isNeeded({ clients: clients.value, isAwaited, hasRunningCluster: hasRunningCluster.value })) end();
     };
-    store.add(clients.onChange(endIfNotNeeded));
+    store.add(
+      clients.onChange(() => {
+        if (clients.value.at(-1) === 'successor') log.info('asked to hand over', { clients: clients.value });
+        endIfNotNeeded();
+      }),
+    );
     store.add(hasRunningCluster.onChange(endIfNotNeeded));
     process.stdin.resume().once('close', () => {
       isAwaited = false;
