@@ -19,6 +19,8 @@ const minify = { compress: true, mangle: false };
 export default defineConfig({
   main: {
     resolve: { alias: shared },
+    // Where "Check for updates" asks.
+    define: { 'process.env.QUORATE_RELEASES_URL': JSON.stringify(process.env['QUORATE_RELEASES_URL'] ?? '') },
     plugins: [{ name: 'helpers', writeBundle: buildHelpers }],
     build: {
       target: 'node20',

@@ -87,7 +87,7 @@ export async function openServices(
   );
   const folder = join(dataFolder, 'clusters');
   const commands = new CommandLog({
-    endpointsOf: (id) => remotes.state.value.connections.find((each) => each.id === id)?.endpoints,
+    endpointsOf: (id) => remotes.endpointsOf(id),
   });
   const local = { folder, toolchain, users, refreshMs, launcher, commands, log };
   const clusters = parts.add(await LocalClusters.open({ ...local, linkThread: launcher.script('links') }));
@@ -148,7 +148,7 @@ function localConnections(
     has: (cluster) => clusters.state.value.clusters.some(({ id }) => id === cluster),
     client: (cluster) => clients.client(cluster),
     members: (cluster) => clusters.observer(cluster),
-    access: (cluster) => clients.access(cluster),
+    spec: (cluster) => clients.spec(cluster),
     shell: (cluster, member) => shellFor({ kind: 'local', cluster }, member),
   };
 }

@@ -1,4 +1,5 @@
 import type { ConnectionTest } from '@shared/contract/connections';
+import { LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
@@ -14,6 +15,10 @@ export function connectionsArea(
     watch: os.watch.handler(({ signal }) => serveLive(remotes.state, signal)),
     save: os.save.handler(async ({ input }) => ({ id: await remotes.save(input.id, input.draft) })),
     remove: os.remove.handler(({ input }) => remotes.remove(input.id)),
+    open: os.open.handler(({ input, signal }) => {
+      const opened = remotes.open(input.spec);
+      return serveLive(new LiveValue({ kind: 'remote', id: opened.id } as const), signal, opened);
+    }),
     test: os.test.handler(({ input: { id, draft }, signal }) =>
       untilDone(
         new EndpointTest(draft.endpoints, (security) => remotes.credentialsOf(id, draft, security), log),

@@ -17,11 +17,11 @@ it('gives the address of a local node that is down only to a caller that asks fo
     {
       ...others,
       client: () => client,
-      access: () => ({ endpoints: [down, running], user: null, tls: null }),
+      spec: () => ({ endpoints: [down, running], user: null, tls: null }),
     },
-    { ...others, client: unused, access: unused },
+    { ...others, client: unused, spec: unused },
   );
   const local = { kind: 'local', cluster: 'demo' } as const;
-  expect((await connections.access(local)).endpoints).toEqual([running]);
+  expect((await connections.spec(local)).endpoints).toEqual([running]);
   expect((await connections.accessToAll(local)).endpoints).toEqual([down, running]);
 });

@@ -1,8 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { ConnectionSpec } from '@shared/contract/connections';
 import type { HeldWrites } from '@shared/contract/members';
 import { type Live, LiveValue } from '../base/live';
 import type { EtcdClient } from '../etcd/client/client';
-import type { Access } from '../etcd/client/credentials';
 import type { MembersSource } from '../members/source';
 import type { RemoteConnections } from './remotes';
 import type { ConnectionShell } from './remote-shell';
@@ -12,11 +12,11 @@ export interface LocalConnections {
   has(cluster: string): boolean;
   client(cluster: string): EtcdClient;
   members(cluster: string): MembersSource;
-  access(cluster: string): Access;
+  spec(cluster: string): ConnectionSpec;
   shell(cluster: string, member: string | null): Promise<ConnectionShell>;
 }
 
-type Remotes = Pick<RemoteConnections, 'has' | 'client' | 'members' | 'access' | 'shell'>;
+type Remotes = Pick<RemoteConnections, 'has' | 'client' | 'members' | 'spec' | 'shell'>;
 
 /** Everything that a window can connect to, local or remote. NOT_FOUND when a connection does not exist. */
 export class Connections {
@@ -66,13 +66,13 @@ export class Connections {
   }
 
   /** What another thread or process needs to reach the endpoints that this connection's client uses now. PASSWORD_MISSING. */
-  async access(ref: ConnectionRef): Promise<Access> {
+  async spec(ref: ConnectionRef): Promise<ConnectionSpec> {
     return { ...(await this.accessToAll(ref)), endpoints: this.client(ref).endpoints };
   }
 
-  /** As `access`, but also with the local nodes that are down. Another etcd may answer at their addresses. */
-  async accessToAll(ref: ConnectionRef): Promise<Access> {
-    return ref.kind === 'local' ? this.#local.access(ref.cluster) : this.#remote.access(ref.id);
+  /** As `spec`, but also with the local nodes that are down. Another etcd may answer at their addresses. */
+  async accessToAll(ref: ConnectionRef): Promise<ConnectionSpec> {
+    return ref.kind === 'local' ? this.#local.spec(ref.cluster) : this.#remote.spec(ref.id);
   }
 
   /** What a shell needs so that its etcdctl talks to the connection, or to one of its members. */

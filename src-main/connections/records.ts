@@ -1,4 +1,4 @@
-import { remoteConnection } from '@shared/contract/connections';
+import { type ConnectionSpec, remoteConnection } from '@shared/contract/connections';
 import * as v from 'valibot';
 import { FileFormat } from '../base/files/file-format';
 
@@ -8,7 +8,8 @@ const connectionRecord = v.object({
   /** Encrypted by the system's store; null when there is no password, or it is not saved. */
   password: v.nullable(v.string()),
 });
-export type ConnectionRecord = v.InferOutput<typeof connectionRecord>;
+/** Only an unsaved connection can be read-only. */
+export type ConnectionRecord = v.InferOutput<typeof connectionRecord> & Pick<ConnectionSpec, 'readOnly'>;
 
 export interface StoredConnections {
   readonly connections: readonly ConnectionRecord[];

@@ -1,9 +1,10 @@
+import { specOf } from '@shared/connection-spec';
 import type { MemberRow } from '@shared/contract/members';
 import { expect, it } from 'vitest';
 import { Failure } from '../base/failure';
 import { answeredRow } from '../members/rows.fixture';
 import type { ConnectionRecord } from './records';
-import { remoteShell } from './remote-shell';
+import { remoteShell, type RemoteShellOptions } from './remote-shell';
 
 const plain: ConnectionRecord = {
   id: 'c',
@@ -18,8 +19,21 @@ const plain: ConnectionRecord = {
 const etcdctl36 = { path: '/bin/etcdctl', version: '3.6.14' };
 const asked = { member: null, password: null, etcdctl: etcdctl36, version: '3.6.2', rows: [] };
 
+function shellOf(
+  connection: ConnectionRecord,
+  { password, ...options }: Omit<RemoteShellOptions, 'connection'> & { readonly password: string | null },
+) {
+  return remoteShell(specOf(connection, password), { ...options, connection });
+}
+
+it('gives a read-only connection no etcdctl', () => {
+  expect(() => shellOf({ ...plain, readOnly: true }, asked)).toThrow(
+    expect.objectContaining({ code: 'READ_ONLY' }),
+  );
+});
+
 it('names all endpoints, and no certificate where none is used', () => {
-  expect(remoteShell(plain, asked)).toEqual({
+  expect(shellOf(plain, asked)).toEqual({
     env: { ETCDCTL_ENDPOINTS: 'http://a:2379,http://b:2379' },
     etcdctl: '/bin/etcdctl',
     timeoutMs: 15_000,
@@ -34,7 +48,7 @@ it.each([
   ['3.6.14', undefined],
   ['3.7.1', undefined],
 ])('tells etcdctl %s the version of the API: %s', (version, api) => {
-  const { env, etcdctl } = remoteShell(plain, { ...asked, etcdctl: { path: '/bin/etcdctl', version } });
+  const { env, etcdctl } = shellOf(plain, { ...asked, etcdctl: { path: '/bin/etcdctl', version } });
   expect(env['ETCDCTL_API']).toBe(api);
   expect(etcdctl).toBe('/bin/etcdctl');
 });
@@ -42,7 +56,7 @@ it.each([
 it('names certificates and the user of a secure connection', () => {
   const tls = { ca: '/ca.pem', certificate: '/c.pem', key: '/c.key', serverName: null, skipVerify: true };
   const record = { ...plain, endpoints: ['https://a:2379'], user: 'al', tls };
-  expect(remoteShell(record, { ...asked, password: 'a:b c' }).env).toEqual({
+  expect(shellOf(record, { ...asked, password: 'a:b c' }).env).toEqual({
     ETCDCTL_ENDPOINTS: 'https://a:2379',
     ETCDCTL_INSECURE_TRANSPORT: 'false',
     ETCDCTL_CACERT: '/ca.pem',
@@ -62,7 +76,7 @@ it.each([
   ['a link that its connection calls slow', 5000, [1], 30_000],
 ])('gives etcdctl the time for %s', (_, roundTripMs, measured, timeoutMs) => {
   const rows = measured.map((each) => ({ ...answeredRow({}), roundTripMs: each }));
-  expect(remoteShell({ ...plain, roundTripMs }, { ...asked, rows }).timeoutMs).toBe(timeoutMs);
+  expect(shellOf({ ...plain, roundTripMs }, { ...asked, rows }).timeoutMs).toBe(timeoutMs);
 });
 
 it('asks one member, by its endpoint or its name, and refuses one that is not there', () => {
@@ -75,7 +89,7 @@ it('asks one member, by its endpoint or its name, and refuses one that is not th
     at: null,
   };
   const endpoints = (member: string) =>
-    remoteShell(plain, { ...asked, member, rows: [row] }).env['ETCDCTL_ENDPOINTS'];
+    shellOf(plain, { ...asked, member, rows: [row] }).env['ETCDCTL_ENDPOINTS'];
   expect(endpoints('http://a:2379')).toBe('http://a:2379');
   expect(endpoints('n2')).toBe('http://b:2379');
   expect(() => endpoints('n9')).toThrow(Failure);
@@ -83,7 +97,7 @@ it('asks one member, by its endpoint or its name, and refuses one that is not th
 
 it('notes that there is no etcdctl, or one of another minor, and nothing where it fits', () => {
   const notes = (more: Partial<typeof asked> | { etcdctl: null }) =>
-    remoteShell(plain, { ...asked, ...more }).notes;
+    shellOf(plain, { ...asked, ...more }).notes;
   expect(notes({})).toEqual([]);
   expect(notes({ etcdctl: null })).toEqual([{ kind: 'missing', cluster: '3.6.2' }]);
   expect(notes({ version: '3.5.30' })).toEqual([
@@ -94,7 +108,7 @@ it('notes that there is no etcdctl, or one of another minor, and nothing where i
 it('notes a server name, which etcdctl cannot be told, where the certificate is checked', () => {
   const notes = (skipVerify: boolean, endpoint: string) => {
     const tls = { ...plain.tls, serverName: 'etcd.internal', skipVerify };
-    return remoteShell({ ...plain, endpoints: [endpoint], tls }, asked).notes;
+    return shellOf({ ...plain, endpoints: [endpoint], tls }, asked).notes;
   };
   expect(notes(false, 'https://a:2379')).toEqual([{ kind: 'serverName', name: 'etcd.internal' }]);
   expect(notes(true, 'https://a:2379')).toEqual([]);
@@ -104,7 +118,7 @@ it('notes a server name, which etcdctl cannot be told, where the certificate is 
 it('leaves out a learner, unless the connection has no other endpoint', () => {
   const rows = [{ ...answeredRow({ isLearner: true }), endpoint: 'http://b:2379' }];
   const askedOf = (endpoints: string[]) =>
-    remoteShell({ ...plain, endpoints }, { ...asked, rows }).env['ETCDCTL_ENDPOINTS'];
+    shellOf({ ...plain, endpoints }, { ...asked, rows }).env['ETCDCTL_ENDPOINTS'];
   expect(askedOf(plain.endpoints)).toBe('http://a:2379');
   expect(askedOf(['http://b:2379'])).toBe('http://b:2379');
 });
@@ -114,7 +128,7 @@ it.each([
   ['http://a:2379', 'http://a:2379', []],
 ])('never mixes http and https, for the member %s', (member, endpoint, notes) => {
   const record = { ...plain, endpoints: ['http://a:2379', 'https://b:2379'], user: 'al' };
-  expect(remoteShell(record, { ...asked, member })).toMatchObject({
+  expect(shellOf(record, { ...asked, member })).toMatchObject({
     env: { ETCDCTL_ENDPOINTS: endpoint },
     signsInAt: [endpoint],
     notes,

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { connectionColours, ROUND_TRIP_MS } from '@shared/contract/connections';
+import { connectionColours, type ConnectionSpec, ROUND_TRIP_MS } from '@shared/contract/connections';
 import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
 import { AdaptiveTimeouts } from '../etcd/adaptive-timeouts';
 import type { ClusterGroup } from '../etcd/cluster-identity';
+import { systemTls } from '../etcd/tls/security';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
 import type { ConnectionRecord } from './records';
 
@@ -30,10 +31,10 @@ export interface ConnectionShell {
 }
 
 export interface RemoteShellOptions {
+  /** What the prompt shows. */
+  readonly connection: Pick<ConnectionRecord, 'name' | 'colour'>;
   /** A member's name or one of the endpoints; null for all endpoints. */
   readonly member: string | null;
-  /** null when unknown; etcdctl then asks for it. */
-  readonly password: string | null;
   readonly etcdctl: Etcdctl | null;
   /** The cluster's version, if known: see `clusterVersion`. */
   readonly version: string | null;
@@ -43,13 +44,16 @@ export interface RemoteShellOptions {
 
 /**
  * Makes an etcdctl of any version from 3.4 on talk to a connection. etcdctl has no option for another server name:
- * if the connection has one, etcdctl refuses the certificate, and a note says so. NOT_FOUND when the member is
- * unknown.
+ * if the connection has one, etcdctl refuses the certificate, and a note says so. It asks for a password that is null.
+ * NOT_FOUND when the member is unknown. READ_ONLY for a read-only spec, because nothing keeps etcdctl from writing.
  */
 export function remoteShell(
-  { name, colour, endpoints, user, tls, roundTripMs }: ConnectionRecord,
-  { member, password, etcdctl, version, rows }: RemoteShellOptions,
+  spec: ConnectionSpec<string | null>,
+  { connection: { name, colour }, member, etcdctl, version, rows }: RemoteShellOptions,
 ): ConnectionShell {
+  if (spec.readOnly) throw new Failure('READ_ONLY', { action: 'etcdctl' });
+  const { endpoints, user, roundTripMs = ROUND_TRIP_MS.usual } = spec;
+  const tls = spec.tls ?? systemTls;
   const secure = endpoints.some(hasTls);
   // etcdctl uses the first endpoint's scheme for all of them, which would send the password to an https one in the clear.
   const wanted = endpointsOf(endpoints, member, rows);
@@ -63,9 +67,9 @@ export function remoteShell(
     ...(secure && tls.certificate !== null && { ETCDCTL_CERT: tls.certificate }),
     ...(secure && tls.key !== null && { ETCDCTL_KEY: tls.key }),
     ...(secure && tls.skipVerify && { ETCDCTL_INSECURE_SKIP_TLS_VERIFY: 'true' }),
-    ...(user !== null && { ETCDCTL_USER: user }),
+    ...(user !== null && { ETCDCTL_USER: user.name }),
     // Passed separately from the name, because etcdctl splits a combined value at the first colon.
-    ...(user !== null && password !== null && { ETCDCTL_PASSWORD: password }),
+    ...(user !== null && user.password !== null && { ETCDCTL_PASSWORD: user.password }),
   };
   const prompt = {
     name: member === null ? name : `${name}/${member}`,

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { specOf } from '@shared/connection-spec';
 import type { MembersState } from '@shared/contract/members';
 import { isFailure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
@@ -133,16 +134,9 @@ export class Remote implements Disposable {
 
   #credentials(): Credentials {
     const { record } = this;
-    const { user, tls, roundTripMs } = record;
-    const password = () => this.#options.password(record);
-    const identity = user === null ? null : { name: user, password };
-    const credentials = openCredentials({
-      user: identity,
-      tls,
-      roundTripMs,
-      lineage: this.#lineage,
-      traffic: this.#traffic,
-    });
+    const { user, tls } = record;
+    const spec = specOf(record, () => this.#options.password(record));
+    const credentials = openCredentials({ ...spec, lineage: this.#lineage, traffic: this.#traffic });
     if (user === null)
       this.#renewals ??= onRenewedUser(tls, credentials.security.certificateUser, () => this.#reconnect());
     return credentials;

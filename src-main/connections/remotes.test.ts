@@ -169,9 +169,22 @@ describe('a connection', () => {
       rmSync(join(folder, 'connections.json'));
       mkdirSync(join(folder, 'connections.json'));
       await expect(remotes.save(id, { ...draft, ...change })).rejects.toThrow();
-      expect((await remotes.access(id)).user).toEqual({ name: 'alice', password: 'wonder:land' });
+      expect((await remotes.spec(id)).user).toEqual({ name: 'alice', password: 'wonder:land' });
     },
   );
+
+  it('gives its spec to helpers, and leaves nothing behind, when it is unsaved', async () => {
+    const remotes = open(weak);
+    const user = { name: 'alice', password: 'typed' };
+    const spec = { endpoints: draft.endpoints, tls, user, readOnly: true, roundTripMs: 500 };
+    const opened = remotes.open(spec);
+    expect(await remotes.spec(opened.id)).toEqual(spec);
+    await expect(remotes.save(opened.id, draft)).rejects.toMatchObject({ code: 'NOT_FOUND' });
+    await remotes.save(null, draft);
+    expect(onDisk()).not.toContain(opened.id);
+    await opened.dispose();
+    expect(remotes.has(opened.id)).toBe(false);
+  });
 
   it('keeps its place and its client when it is changed', async () => {
     const remotes = open(null);

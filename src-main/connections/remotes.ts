@@ -1,6 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import type { ConnectionDraft, ConnectionsState, KeptPem } from '@shared/contract/connections';
+import { specOf } from '@shared/connection-spec';
+import {
+  type ConnectionDraft,
+  type ConnectionSpec,
+  type ConnectionsState,
+  type KeptPem,
+  ROUND_TRIP_MS,
+} from '@shared/contract/connections';
 import { Failure } from '../base/failure';
 import type { OpenSecrets } from '../base/host/capabilities';
 import { StoredFile } from '../base/files/stored-file';
@@ -8,8 +15,9 @@ import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { EtcdClient } from '../etcd/client/client';
-import { type Access, type Credentials, openCredentials } from '../etcd/client/credentials';
+import { type Credentials, openCredentials } from '../etcd/client/credentials';
 import { pemOf } from '../etcd/tls/pem';
+import { systemTls } from '../etcd/tls/security';
 import type { ObservedMembers } from './observed-members';
 import { Passwords } from './passwords';
 import { partsOf, PemFiles } from './pem-files';
@@ -32,7 +40,7 @@ export interface RemoteConnectionsOptions {
 
 /**
  * The connections to remote clusters, kept in `connections.json`. If a newer app wrote that file, there are no
- * connections, and none can be saved.
+ * connections, and none can be saved. Unsaved connections live beside them: see `open`.
  */
 export class RemoteConnections implements Disposable {
   readonly #file: StoredFile<StoredConnections>;
@@ -41,6 +49,7 @@ export class RemoteConnections implements Disposable {
   readonly #remoteOptions: RemoteOptions;
   readonly #etcdctl: RemoteConnectionsOptions['etcdctl'];
   readonly #remotes = new Map<string, Remote>();
+  readonly #unsaved = new Map<string, Remote>();
   readonly #state: LiveValue<ConnectionsState>;
   #saving: Promise<unknown> = Promise.resolve();
 
@@ -67,7 +76,33 @@ export class RemoteConnections implements Disposable {
   }
 
   has(id: string): boolean {
-    return this.#remotes.has(id);
+    return this.#find(id) !== undefined;
+  }
+
+  /** undefined when the connection does not exist. */
+  endpointsOf(id: string): string[] | undefined {
+    return this.#find(id)?.record.endpoints;
+  }
+
+  /**
+   * Makes a connection that is neither saved nor listed, and lasts until the result is disposed of.
+   * CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH.
+   */
+  open(spec: ConnectionSpec): Disposable & { readonly id: string } {
+    // Refuses unusable certificates now.
+    openCredentials(spec);
+    const id = randomUUID();
+    const remote = this.#remote(unsavedRecord(id, spec));
+    if (spec.user) this.#passwords.set(id, spec.user.password);
+    this.#unsaved.set(id, remote);
+    const dispose = () => {
+      if (!this.#unsaved.delete(id)) return;
+      this.#passwords.forget(id);
+      remote.dispose();
+      // Lets the areas release what they hold for it.
+      this.#publish();
+    };
+    return { id, dispose };
   }
 
   /**
@@ -84,14 +119,12 @@ export class RemoteConnections implements Disposable {
   }
 
   /** See `Connections.accessToAll`. NOT_FOUND, PASSWORD_MISSING. */
-  async access(id: string): Promise<Access> {
+  async spec(id: string): Promise<ConnectionSpec> {
     const { record } = this.#get(id);
-    const { endpoints, user, tls, roundTripMs } = record;
-    const identity = user === null ? null : { name: user, password: await this.#password(record) };
-    return { endpoints, user: identity, tls, roundTripMs };
+    return specOf(record, record.user === null ? '' : await this.#password(record));
   }
 
-  /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member. */
+  /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member, READ_ONLY. */
   async shell(id: string, member: string | null): Promise<ConnectionShell> {
     const remote = this.#get(id);
     const { record, seen } = remote;
@@ -100,7 +133,13 @@ export class RemoteConnections implements Disposable {
     const version = clusterVersion(rows);
     const etcdctl = await this.#etcdctl(version);
     const tls = this.#pemFiles.inPem(record.tls);
-    const shell = remoteShell({ ...record, tls }, { member, password, etcdctl, version, rows });
+    const shell = remoteShell(specOf({ ...record, tls }, password), {
+      connection: record,
+      member,
+      etcdctl,
+      version,
+      rows,
+    });
     const hasSeveral = shell.env['ETCDCTL_ENDPOINTS']?.includes(',');
     return following(shell, record, hasSeveral ? remote.polled : remote.now);
   }
@@ -114,7 +153,7 @@ export class RemoteConnections implements Disposable {
   }
 
   remove(id: string): void {
-    const remote = this.#get(id);
+    const remote = this.#getSaved(id);
     this.#write(this.#records().filter((record) => record.id !== id));
     this.#remotes.delete(id);
     this.#passwords.forget(id);
@@ -131,24 +170,24 @@ export class RemoteConnections implements Disposable {
 
   /** The credentials of a draft. A password that the draft omits is the saved one of `id`. For `security` see `Identity`. */
   credentialsOf(id: string | null, draft: ConnectionDraft, security?: Credentials['security']): Credentials {
-    const { user, password, tls, roundTripMs } = withFullPaths(draft);
+    const { user, password } = draft;
     const record = id === null ? null : this.#get(id).record;
     const kept = () => {
       if (record && record.user === user) return this.#password(record);
       return Promise.reject(new Failure('PASSWORD_MISSING', { user: user ?? '' }));
     };
-    const identity = user === null ? null : { name: user, password: password ?? kept };
-    return openCredentials({ user: identity, tls, security, roundTripMs });
+    return openCredentials({ ...specOf(withFullPaths(draft), password ?? kept), security });
   }
 
   dispose(): void {
-    for (const remote of this.#remotes.values()) remote.dispose();
+    for (const remote of [...this.#remotes.values(), ...this.#unsaved.values()]) remote.dispose();
     this.#remotes.clear();
+    this.#unsaved.clear();
   }
 
   async #save(id: string | null, draft: ConnectionDraft): Promise<string> {
     this.#file.refuseNewer();
-    const old = id === null ? null : this.#get(id);
+    const old = id === null ? null : this.#getSaved(id);
     this.#refuseTakenName(draft.name, id);
     // Refuses unusable certificates now.
     this.credentialsOf(id, draft);
@@ -185,7 +224,15 @@ export class RemoteConnections implements Disposable {
     return this.#passwords.get(id, password, user ?? '');
   }
 
+  #find(id: string): Remote | undefined {
+    return this.#remotes.get(id) ?? this.#unsaved.get(id);
+  }
+
   #get(id: string): Remote {
+    return this.#unsaved.get(id) ?? this.#getSaved(id);
+  }
+
+  #getSaved(id: string): Remote {
     const found = this.#remotes.get(id);
     if (!found) throw new Failure('NOT_FOUND', { what: 'connection', name: id });
     return found;
@@ -221,4 +268,19 @@ export class RemoteConnections implements Disposable {
   #publish(): void {
     this.#state.value = this.#now();
   }
+}
+
+/** It is named after its first endpoint. */
+function unsavedRecord(id: string, spec: ConnectionSpec): ConnectionRecord {
+  return {
+    id,
+    name: spec.endpoints[0] ?? '',
+    colour: 'grey',
+    endpoints: [...spec.endpoints],
+    user: spec.user?.name ?? null,
+    password: null,
+    tls: spec.tls ?? systemTls,
+    roundTripMs: spec.roundTripMs ?? ROUND_TRIP_MS.usual,
+    readOnly: spec.readOnly ?? false,
+  };
 }

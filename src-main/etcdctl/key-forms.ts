@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer';
+import type { ConnectionSpec } from '@shared/contract/connections';
 import type { KeyValue } from '@shared/contract/keys';
 import { leaseText, signedLeaseId } from '@shared/lease-id';
 import { dialTarget } from '../etcd/endpoint';
-import type { Access } from '../etcd/client/credentials';
 import { quoteWord } from './quote';
 import { MAX_ARGUMENT, shellLine } from './shell-line';
 
@@ -33,7 +33,7 @@ export function asJson({ key, value, lease, createRevision, modRevision, version
  */
 export function asCurl(
   { key, value, lease }: KeyValue,
-  { endpoints: [endpoint = ''], tls, user }: Access,
+  { endpoints: [endpoint = ''], tls, user }: ConnectionSpec,
 ): string {
   const leased = lease !== null && { lease: String(signedLeaseId(lease)) };
   const body = `'${JSON.stringify({ key: base64(key), value: base64(value), ...leased })}'`;
@@ -44,13 +44,16 @@ export function asCurl(
 }
 
 /** What may keep the line of `asCurl` from working on a remote cluster. The gateway refuses a certificate with a common name, even with a token. */
-export function curlNeeds({ user, tls }: Pick<Access, 'user' | 'tls'>): 'token' | 'certificate' | null {
+export function curlNeeds({
+  user,
+  tls,
+}: Pick<ConnectionSpec, 'user' | 'tls'>): 'token' | 'certificate' | null {
   if (tls?.certificate) return 'certificate';
   return user && 'token';
 }
 
 /** The URL, and the options that curl needs to reach it. */
-function targetOf(endpoint: string, tls: Access['tls']): readonly string[] {
+function targetOf(endpoint: string, tls: ConnectionSpec['tls']): readonly string[] {
   const { host, port, tls: isSecure } = dialTarget(endpoint);
   const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
   if (!isSecure) return [`http://${address}/v3/kv/put`];

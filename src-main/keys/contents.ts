@@ -21,7 +21,7 @@ import { scan } from './source/scan';
 import type { FolderChildren } from './tree/folder-children';
 
 export interface ContentsNeeds {
-  readonly connections: Pick<Connections, 'client' | 'access'>;
+  readonly connections: Pick<Connections, 'client' | 'spec'>;
   readonly jobs: Pick<Jobs, 'run'>;
   readonly values: Decoding['values'];
 }
@@ -49,7 +49,7 @@ export class Contents {
   /** What kind of store a connection leads to. */
   store(connection: ConnectionRef, signal = never) {
     const { connections } = this.#needs;
-    return storeKind(connections.client(connection), () => connections.access(connection), signal);
+    return storeKind(connections.client(connection), () => connections.spec(connection), signal);
   }
 
   /** How many keys of a folder have a lease. */

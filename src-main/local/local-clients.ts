@@ -1,10 +1,11 @@
+import type { ConnectionSpec } from '@shared/contract/connections';
 import { type Cluster, type ClustersState, strandedNodes } from '@shared/contract/local';
 import { Failure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import type { Log } from '../base/log';
 import { EtcdClient } from '../etcd/client/client';
-import { type Access, openCredentials } from '../etcd/client/credentials';
+import { openCredentials } from '../etcd/client/credentials';
 import { isLeaderLost } from '../members/leader';
 import type { MemberObserver } from '../members/observer';
 import { runningUrls } from './running-urls';
@@ -49,7 +50,7 @@ export class LocalClients implements Disposable {
   }
 
   /** How to reach all nodes of a cluster, also those that do not run now. NOT_FOUND. */
-  access(cluster: string): Access {
+  spec(cluster: string): ConnectionSpec {
     const found = this.#find(cluster);
     if (!found) throw new Failure('NOT_FOUND', { what: 'cluster', name: cluster });
     return { endpoints: found.nodes.map(({ clientUrl }) => clientUrl), user: null, tls: null };

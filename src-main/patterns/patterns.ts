@@ -16,7 +16,7 @@ import { Sites } from './sites/sites';
 const [REMOVAL_MS, HASTY_REMOVAL_MS] = [5000, 500];
 
 interface Needs {
-  readonly connections: Pick<Connections, 'client' | 'access' | 'members'>;
+  readonly connections: Pick<Connections, 'client' | 'spec' | 'members'>;
   readonly timelines: Pick<Timelines, 'of'>;
   readonly host: Pick<HostCapabilities, 'launcher'>;
   readonly log: Log;
@@ -89,10 +89,10 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
   async #start(pattern: Pattern): Promise<void> {
     const { connections, timelines, host, log } = this.#needs;
     const client = connections.client(this.#connection);
-    const accessNow = () => connections.access(this.#connection);
+    const specNow = () => connections.spec(this.#connection);
     const needs = {
-      access: await accessNow(),
-      accessNow,
+      spec: await specNow(),
+      specNow,
       client,
       members: connections.members(this.#connection),
       timeline: timelines.of(this.#connection),

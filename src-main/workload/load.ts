@@ -109,11 +109,11 @@ class Load {
   #answerMs = MAX_WAIT_MS;
 
   constructor(spec: WorkloadSpec, parent: WorkerPort) {
-    const { id, plan, access, running, history } = spec;
+    const { id, plan, target, running, history } = spec;
     this.#spec = spec;
     this.#parent = parent;
     this.nodes = running && new RunningNodes(running);
-    this.#client = clientOf(access, this.nodes);
+    this.#client = clientOf(target, this.nodes);
     // Further writes would cover up those that a restore has lost.
     const { lineage } = this.#client;
     lineage.onWentBack(() => this.end({ kind: 'other-history' }));
@@ -131,10 +131,10 @@ class Load {
   }
 
   async run(): Promise<void> {
-    const { id, plan, access, isAudited } = this.#spec;
+    const { id, plan, target, isAudited } = this.#spec;
     const { minutes, perSecond } = plan;
     const auditors = isAudited
-      ? new Auditors(clientOf(access, this.nodes), `${WORKLOAD_PREFIX}${id}/`, this.#writeShape)
+      ? new Auditors(clientOf(target, this.nodes), `${WORKLOAD_PREFIX}${id}/`, this.#writeShape)
       : null;
     const renewing = setInterval(() => void this.#renew(), RENEW_MS);
     await this.#prepare();
@@ -158,14 +158,14 @@ class Load {
 
   /** Finds out how much it may write, and how slow the link is. A member that hangs does not hold it up. */
   async #prepare(): Promise<void> {
-    const { plan, access, quota, isAudited } = this.#spec;
+    const { plan, target, quota, isAudited } = this.#spec;
     const followLink = () => (this.#answerMs = this.#client.limitMs(MAX_WAIT_MS));
     // A distant member may answer only after the start.
     const probed = this.#client.check().then(followLink);
     // A drill may fill its own cluster, but all its nodes write to one disk.
     const room = isAudited
-      ? await probed.then(() => MAX_WRITTEN / access.endpoints.length)
-      : await writeBudgetAt(this.#client, access.endpoints, quota, this.#ending.signal);
+      ? await probed.then(() => MAX_WRITTEN / target.endpoints.length)
+      : await writeBudgetAt(this.#client, target.endpoints, quota, this.#ending.signal);
     followLink();
     if (room === null) this.#whenFull = { kind: 'untold-size' };
     this.#writesLeft = Math.floor((room ?? DEFAULT_WRITE_BUDGET) / (plan.valueBytes + WRITE_BYTES));
@@ -404,7 +404,7 @@ class Load {
 }
 
 function clientOf(
-  { endpoints, ...identity }: WorkloadSpec['access'],
+  { endpoints, ...identity }: WorkloadSpec['target'],
   nodes: RunningNodes | null,
 ): EtcdClient {
   const credentials = openCredentials({ ...identity, ...(nodes && { route: nodes.route }) });

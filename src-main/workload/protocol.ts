@@ -1,6 +1,6 @@
+import type { ConnectionSpec } from '@shared/contract/connections';
 import type { ClientNews } from '@shared/contract/moments';
 import type { WorkloadCheck, WorkloadEnd, WorkloadFigures, WorkloadPlan } from '@shared/contract/workload';
-import type { Access } from '../etcd/client/credentials';
 
 /** What passes between the engine and the thread of a workload. */
 
@@ -10,7 +10,7 @@ export interface WorkloadSpec {
   /** Whether half of the writes compare first, `Auditors` run beside it, and it outlasts a full database. */
   readonly isAudited: boolean;
   /** Where the clients go. */
-  readonly access: Access;
+  readonly target: ConnectionSpec;
   /** For a local cluster: the endpoints whose nodes run. */
   readonly running: readonly string[] | null;
   /** The database's quota, for members that do not report it. Bytes. */

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import type { ConnectionSpec } from '@shared/contract/connections';
 import { CLUSTER, type Happening } from '@shared/contract/moments';
 import type { WorkloadEnd, WorkloadPlan, WorkloadRun } from '@shared/contract/workload';
 import { Failure, isFailure } from '../base/failure';
@@ -10,7 +11,6 @@ import type { Launcher } from '../base/programs/launcher';
 import { clockRollback } from '../base/scheduling/clock-rollback';
 import { grantLease, revokeLease } from '../etcd/calls/lease';
 import type { EtcdClient } from '../etcd/client/client';
-import type { Access } from '../etcd/client/credentials';
 import type { ExpectedCluster } from '../etcd/expected-cluster';
 import type { Timeline } from '../timeline/timeline';
 import { placeForHistory } from './history-folder';
@@ -27,7 +27,7 @@ const HASTY_REMOVAL_MS = 1000;
 export interface WorkloadNeeds {
   /** The connection's own client, which refuses writes when the connection is read-only. */
   readonly client: () => EtcdClient;
-  readonly access: () => Promise<Access>;
+  readonly target: () => Promise<ConnectionSpec>;
   /** On a local cluster the workload outlives a removed node, since it is meant to show what that costs. */
   readonly isLocal: boolean;
   /** See `WorkloadSpec`. */
@@ -92,19 +92,19 @@ export class Workload implements Disposable {
 
   async #start(plan: WorkloadPlan, { isAudited = false, ...options }: StartOptions): Promise<void> {
     const { client, folder, quota, isLocal } = this.#needs;
-    const access = await this.#accessOf(plan);
+    const target = await this.#targetOf(plan);
     const id = randomBytes(4).toString('hex');
     const history = placeForHistory(folder, id);
     const { id: lease } = await grantLease(client(), { ttl: LEASE_SECONDS }, options);
     const running = isLocal ? client().endpoints : null;
-    this.#run({ id, plan, isAudited, access, running, quota: quota(), lease, history }, client());
+    this.#run({ id, plan, isAudited, target, running, quota: quota(), lease, history }, client());
   }
 
-  async #accessOf({ endpoints }: WorkloadPlan): Promise<Access> {
-    const access = await this.#needs.access();
-    const unknown = endpoints?.find((endpoint) => !access.endpoints.includes(endpoint));
+  async #targetOf({ endpoints }: WorkloadPlan): Promise<ConnectionSpec> {
+    const target = await this.#needs.target();
+    const unknown = endpoints?.find((endpoint) => !target.endpoints.includes(endpoint));
     if (unknown !== undefined) throw new Failure('NOT_FOUND', { what: 'node', name: unknown });
-    return { ...access, endpoints: endpoints ?? access.endpoints };
+    return { ...target, endpoints: endpoints ?? target.endpoints };
   }
 
   #run(spec: WorkloadSpec, client: EtcdClient): void {
@@ -124,7 +124,7 @@ export class Workload implements Disposable {
     this.#load = load;
     const redirects = client.onRedirect(() => {
       if (spec.running) load.setRunning(client.endpoints);
-      void this.#stopIfRedirected(spec.access, load);
+      void this.#stopIfRedirected(spec.target, load);
     });
     void load.ended.then(() => redirects.dispose());
     this.#ended = this.#afterwards(spec.lease, client.lineage.clusterId, load);
@@ -132,8 +132,8 @@ export class Workload implements Disposable {
   }
 
   /** The load has its own clients, which would keep using an endpoint that the user has removed. */
-  async #stopIfRedirected(used: Access, load: RunningLoad): Promise<void> {
-    const now = await this.#needs.access().catch(() => null);
+  async #stopIfRedirected(used: ConnectionSpec, load: RunningLoad): Promise<void> {
+    const now = await this.#needs.target().catch(() => null);
     const left = used.endpoints.filter((endpoint) => now?.endpoints.includes(endpoint));
     // With less than half of the nodes, the load could report an outage while a quorum serves.
     const hasHalf = 2 * left.length >= (now?.endpoints.length ?? Infinity);

@@ -27,7 +27,7 @@ export function openWorkloads({ connections, clusters, timelines, dataFolder, ho
   const make = (connection: ConnectionRef) =>
     new Workload({
       client: () => connections.client(connection),
-      access: () => connections.accessToAll(connection),
+      target: () => connections.accessToAll(connection),
       isLocal: connection.kind === 'local',
       quota: () => quotaOf(tuningOf(connection) ?? defaultTuning),
       timeline: timelines.of(connection),

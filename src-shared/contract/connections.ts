@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { bytes } from './base/bytes';
+import { connectionRef } from './base/connection-ref';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 
@@ -58,23 +59,52 @@ export const tlsOptions = v.object({
 });
 export type TlsOptions = v.InferOutput<typeof tlsOptions>;
 
+const endpoints = v.pipe(v.array(endpointUrl), v.minLength(1), v.maxLength(MAX_ENDPOINTS));
+const userName = v.pipe(v.string(), v.minLength(1));
+const roundTripMs = v.pipe(
+  v.number(),
+  v.integer(),
+  v.minValue(ROUND_TRIP_MS.min),
+  v.maxValue(ROUND_TRIP_MS.max),
+);
+
+/**
+ * How to reach a cluster and who we are there, as plain data. The engine's client, the helpers, HTTP calls, terminals
+ * and the command line all take it. Inside the engine, a password can also be unknown, or a function that gets it.
+ */
+export interface ConnectionSpec<Password = string> {
+  readonly endpoints: readonly string[];
+  /** For `https` endpoints; when null, the system's CAs and no certificate of our own. */
+  readonly tls: TlsOptions | null;
+  readonly user: { readonly name: string; readonly password: Password } | null;
+  /** Whether to refuse writes with READ_ONLY, before anything is sent; false when omitted. */
+  readonly readOnly?: boolean;
+  /** The round trip to assume until one is measured. Milliseconds. */
+  readonly roundTripMs?: number;
+}
+
+const connectionSpec: v.GenericSchema<ConnectionSpec> = v.object({
+  endpoints,
+  tls: v.nullable(tlsOptions),
+  user: v.nullable(v.object({ name: userName, password: v.string() })),
+  readOnly: v.exactOptional(v.boolean()),
+  roundTripMs: v.exactOptional(roundTripMs),
+});
+
 /** The settings of a connection, except for its password. */
 const settings = {
   name: connectionName,
   colour: v.picklist(connectionColours),
-  endpoints: v.pipe(v.array(endpointUrl), v.minLength(1), v.maxLength(MAX_ENDPOINTS)),
+  endpoints,
   /** null when the cluster needs no user. */
-  user: v.nullable(v.pipe(v.string(), v.minLength(1))),
+  user: v.nullable(userName),
   /** Applies to `https` endpoints. */
   tls: tlsOptions,
   /**
    * The slowest round trip that must still work before one was measured, in milliseconds: a hung endpoint is given
    * up after five of them and a second.
    */
-  roundTripMs: v.optional(
-    v.pipe(v.number(), v.integer(), v.minValue(ROUND_TRIP_MS.min), v.maxValue(ROUND_TRIP_MS.max)),
-    ROUND_TRIP_MS.usual,
-  ),
+  roundTripMs: v.optional(roundTripMs, ROUND_TRIP_MS.usual),
 };
 
 /** A connection to a remote cluster. Its password never leaves the engine. */
@@ -156,6 +186,11 @@ export const connections = {
   save: procedure.input(draftOf).output(v.object({ id: v.string() })),
   /** Deletes a connection with its password, and ends everything that uses it. */
   remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
+  /**
+   * Makes an unsaved connection, and sends its reference once. It lasts until the stream ends, every area takes it, and
+   * `watch` does not list it. CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH. Asks no endpoint.
+   */
+  open: live(v.object({ spec: connectionSpec }), connectionRef),
   /**
    * Tests each endpoint of a draft by itself, all at once, with deadlines that follow its `roundTripMs`; saves nothing.
    * Ends after the state with `done`; ending the stream cancels the calls.

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ConnectionDraft, ConnectionTest } from '@shared/contract/connections';
+import type { ConnectionDraft, ConnectionSpec, ConnectionTest } from '@shared/contract/connections';
 import type { MembersState } from '@shared/contract/members';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
@@ -103,5 +103,48 @@ describe.each(transports)('connections over %s', (_name, serve) => {
     const gone = { code: 'NOT_FOUND', data: { what: 'connection', name: id } };
     expect(await thrown(client.members.refresh({ connection }))).toMatchObject(gone);
     expect(await thrown(client.connections.remove({ id }))).toMatchObject(gone);
+  });
+
+  /** Opens an unsaved connection to the cluster. */
+  async function open(more: Partial<ConnectionSpec> = {}) {
+    const spec = { endpoints: cluster.endpoints, tls: null, user: null, ...more };
+    const stream = await client.connections.open({ spec });
+    const { value: connection } = await stream.next();
+    if (!connection) throw new Error('no connection');
+    const write = { key: Uint8Array.of(0x61), value: Uint8Array.of(1), lease: { kind: 'none' } } as const;
+    const put = () => client.keys.put({ connection, ...write, guard: { kind: 'absent' } });
+    return { connection, put, close: () => stream.return() };
+  }
+
+  it('an unsaved one serves every area while its stream lasts, and is not listed', async () => {
+    const { connection, put, close } = await open();
+    await put();
+    expect(await cluster.etcdctl(['get', 'a', '--keys-only'])).toContain('a');
+    await client.members.refresh({ connection });
+    const known = await client.connections.watch({});
+    expect((await known.next()).value).toMatchObject({ connections: [] });
+    await known.return();
+
+    await close();
+    await expect
+      .poll(() => thrown(client.members.refresh({ connection })))
+      .toMatchObject({ code: 'NOT_FOUND', data: { what: 'connection' } });
+  });
+
+  it('a read-only spec lets no edit, workload or playground write', async () => {
+    const { connection, put, close } = await open({ readOnly: true });
+    const load = { perSecond: 10, readPercent: 0, keys: 5, valueBytes: 64, clients: 1, minutes: 1, seed: 1 };
+    const refusals = await Promise.all([
+      thrown(put()),
+      thrown(client.workload.start({ connection, plan: { ...load, endpoints: null } })),
+      thrown(client.patterns.start({ connection, pattern: 'lock' })),
+    ]);
+    expect(refusals).toMatchObject(refusals.map(() => ({ code: 'READ_ONLY' })));
+    await close();
+  });
+
+  it('an unsaved one is refused when its certificate cannot be read', async () => {
+    const opened = open({ tls: { ...tls, ca: join(folder, 'none.pem') } });
+    expect(await thrown(opened)).toMatchObject({ code: 'CERTIFICATE_UNREADABLE' });
   });
 });

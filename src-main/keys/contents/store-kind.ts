@@ -1,4 +1,5 @@
 import { prefixEnd } from '@shared/bytes';
+import type { ConnectionSpec } from '@shared/contract/connections';
 import type { StoreKind } from '@shared/contract/contents';
 import { isRefusal } from '../../etcd/calls/grants';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
@@ -6,7 +7,6 @@ import { isOverLimit } from '../../etcd/calls/value-pages';
 import { Maintenance } from '../../etcd/gen/maintenance_pb';
 import { VALUE_LIMIT } from '../../etcd/limits';
 import type { EtcdClient } from '../../etcd/client/client';
-import type { Access } from '../../etcd/client/credentials';
 import { hasV2Keys } from './v2-store';
 
 const OBJECT = /^(?:k8s\0|k8s:enc:|\{"kind":"Namespace")/;
@@ -23,10 +23,10 @@ const SIGNS = [
 /** The time limit for the v2 API over a fast link. Milliseconds. */
 const V2_ANSWER_MS = 3000;
 
-/** Recognises a store by its content. Reads three values at most; `access` is used only for an empty etcd before 3.6. */
+/** Recognises a store by its content. Reads three values at most; `spec` is used only for an empty etcd before 3.6. */
 export async function storeKind(
   client: EtcdClient,
-  access: () => Promise<Access>,
+  spec: () => Promise<ConnectionSpec>,
   signal: AbortSignal,
 ): Promise<StoreKind> {
   let revision = 0n;
@@ -44,7 +44,7 @@ export async function storeKind(
   if (!(await isEmpty(client, revision, signal))) return 'other';
   const { version } = await client.call(Maintenance.method.status, {}, { signal });
   if (!/^3\.[0-5]\./.test(version)) return 'other';
-  return (await hasV2Keys(await access(), client.limitMs(V2_ANSWER_MS), signal)) ? 'v2' : 'other';
+  return (await hasV2Keys(await spec(), client.limitMs(V2_ANSWER_MS), signal)) ? 'v2' : 'other';
 }
 
 /** A count makes etcd walk all keys, so a store with more writes than this is taken to have some. */

@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import * as http from 'node:http';
 import { connect, type ConnectionOptions } from 'node:tls';
+import type { ConnectionSpec } from '@shared/contract/connections';
 import { dialTarget } from '../../etcd/endpoint';
-import type { Access } from '../../etcd/client/credentials';
 import { lookup } from '../../etcd/client/dials/lookups';
 import { openSecurity, type Security } from '../../etcd/tls/security';
 import { checkServerName, serverNameOf } from '../../etcd/tls/server-name';
@@ -15,7 +15,7 @@ const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
  * `limitMs`, counts as "no".
  */
 export async function hasV2Keys(
-  { endpoints, tls }: Access,
+  { endpoints, tls }: ConnectionSpec,
   limitMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {

@@ -32,7 +32,7 @@ export class ClientContext {
     readonly order: ClientOrder,
     readonly send: (message: FromClient) => void,
   ) {
-    const { endpoints, ...identity } = order.access;
+    const { endpoints, ...identity } = order.spec;
     const key = Buffer.from(order.prefix);
     this.etcd = new EtcdClient({ endpoints, credentials: openCredentials(identity), log: silentLog });
     this.mirror = new Mirror(this.etcd, { key, rangeEnd: prefixEnd(key) }, silentLog);

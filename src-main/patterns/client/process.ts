@@ -1,8 +1,9 @@
 import { readSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import type { ConnectionSpec } from '@shared/contract/connections';
 import { launcherBeside } from '../../base/programs/launcher';
 import { revokeLease } from '../../etcd/calls/lease';
-import { type Access, openCredentials } from '../../etcd/client/credentials';
+import { openCredentials } from '../../etcd/client/credentials';
 import { launchLookupsWith } from '../../etcd/client/dials/lookups';
 import { app } from './app';
 import { consumer, instance } from './discovery';
@@ -23,21 +24,21 @@ process.once('message', (order: ClientOrder) => {
   let isStopping = false;
   const outbox = new Outbox((message) => isStopping || process.send?.(message));
   const context = new ClientContext(order, (message) => outbox.post(message));
-  let { access } = order;
+  let { spec } = order;
   let isCutOff = false;
-  const connect = (next: Access) => {
+  const connect = (next: ConnectionSpec) => {
     const { endpoints: all, ...identity } = next;
     const endpoints = isCutOff ? [] : all;
-    if (isDeepStrictEqual({ ...access, endpoints: all }, next)) context.etcd.setEndpoints(endpoints);
+    if (isDeepStrictEqual({ ...spec, endpoints: all }, next)) context.etcd.setEndpoints(endpoints);
     else context.etcd.reconnect({ endpoints, credentials: openCredentials(identity) });
-    access = next;
+    spec = next;
   };
   const setCutOff = (isSo: boolean) => {
     isCutOff = isSo;
-    connect(access);
+    connect(spec);
   };
   process.on('message', (message: ToClient) => {
-    if (message.kind === 'access') connect(message.access);
+    if (message.kind === 'spec') connect(message.spec);
     else if (message.kind === 'counter') context.told.emit('counter', message.counter);
     else context.told.emit(message.kind);
   });

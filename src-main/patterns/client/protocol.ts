@@ -1,5 +1,5 @@
+import type { ConnectionSpec } from '@shared/contract/connections';
 import type { Belief, ClientAction, ClientEvent, ClientRole } from '@shared/contract/playground';
-import type { Access } from '../../etcd/client/credentials';
 
 /* What passes between the engine and the process of a client. A password is in no argument and no variable. */
 
@@ -9,7 +9,7 @@ export interface ClientOrder {
   readonly prefix: string;
   /** The only cluster that it may write to; any when 0. */
   readonly clusterId: bigint;
-  readonly access: Access;
+  readonly spec: ConnectionSpec;
   /** The name of the key that it had before a restart: an instance comes back at the same address. */
   readonly formerKey: string | null;
 }
@@ -17,11 +17,11 @@ export interface ClientOrder {
 /** What a client does when it is told to. A byte on its standard input ends a pause. */
 export type Told = Exclude<ClientAction, 'start' | 'kill' | 'remove' | 'resume'>;
 
-/** The first message is the order. `counter` answers a `ResourceCall`. `access` replaces the one in the order. */
+/** The first message is the order. `counter` answers a `ResourceCall`. `spec` replaces the one in the order. */
 export type ToClient =
   | { readonly kind: Told }
   | { readonly kind: 'counter'; readonly counter: number }
-  | { readonly kind: 'access'; readonly access: Access };
+  | { readonly kind: 'spec'; readonly spec: ConnectionSpec };
 
 export type FromClient =
   | { readonly kind: 'belief'; readonly belief: Partial<Belief> }

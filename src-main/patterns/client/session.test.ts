@@ -17,7 +17,7 @@ const order: ClientOrder = {
   role: 'candidate',
   prefix: '/',
   clusterId: 0n,
-  access: { endpoints: [], user: null, tls: systemTls },
+  spec: { endpoints: [], user: null, tls: systemTls },
   formerKey: null,
 };
 

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { ConnectionSpec } from '@shared/contract/connections';
 import { CLUSTER, type Happening } from '@shared/contract/moments';
 import {
   allows,
@@ -18,7 +19,6 @@ import { pause } from '../../base/live';
 import type { Log } from '../../base/log';
 import type { Launcher } from '../../base/programs/launcher';
 import type { EtcdClient } from '../../etcd/client/client';
-import type { Access } from '../../etcd/client/credentials';
 import type { Mirror } from '../../etcd/watch/mirror';
 import type { MembersSource } from '../../members/source';
 import type { Timeline } from '../../timeline/timeline';
@@ -38,8 +38,8 @@ export interface PlaygroundNeeds {
   readonly members: MembersSource;
   readonly timeline: Pick<Timeline, 'add'>;
   /** How clients reach the cluster: at first, and whenever `client` has other endpoints or credentials. */
-  readonly access: Access;
-  readonly accessNow: () => Promise<Access>;
+  readonly spec: ConnectionSpec;
+  readonly specNow: () => Promise<ConnectionSpec>;
   readonly launcher: Launcher;
   readonly log: Log;
   readonly changed: () => void;
@@ -59,7 +59,7 @@ export class Playground {
   /** The last token reported for each client and kind of event, so that nothing is reported twice. */
   readonly #told = new Map<string, string>();
   #journal: PlaygroundState['journal'] = [];
-  #access: Access;
+  #spec: ConnectionSpec;
 
   /** Owns the sandbox, and starts the first clients. */
   constructor(
@@ -67,7 +67,7 @@ export class Playground {
     needs: PlaygroundNeeds,
   ) {
     this.#needs = needs;
-    this.#access = needs.access;
+    this.#spec = needs.spec;
     const site = this.#store.add(needs.sites.hold(sandbox.site)).value;
     this.#mirror = site.mirror;
     this.#store.add(this.#mirror.onChange(() => this.#findExpired()));
@@ -99,7 +99,7 @@ export class Playground {
       role,
       prefix,
       clusterId,
-      access: this.#access,
+      spec: this.#spec,
       formerKey: null,
     });
   }
@@ -110,8 +110,7 @@ export class Playground {
     if (!client || this.#store.disposed || !allows(this.#stateOf(client), action))
       throw new Failure('NO_CLIENT', {});
     const { order, belief } = client;
-    if (action === 'start')
-      this.#start({ ...order, access: this.#access, formerKey: belief.key?.name ?? null });
+    if (action === 'start') this.#start({ ...order, spec: this.#spec, formerKey: belief.key?.name ?? null });
     else if (action === 'remove') this.#clients.delete(order.name);
     else client.act(action);
     this.#report({ kind: action, client: order.name });
@@ -142,12 +141,12 @@ export class Playground {
     return this.sandbox.clear(limitMs);
   }
 
-  /** Hands the connection's present access to all clients. They keep theirs while its password is missing. */
+  /** Hands the connection's present spec to all clients. They keep theirs while its password is missing. */
   async #redirect(): Promise<void> {
-    const access = await this.#needs.accessNow().catch(() => this.#access);
-    if (this.#store.disposed || isDeepStrictEqual(access, this.#access)) return;
-    this.#access = access;
-    for (const client of this.#clients.values()) client.send({ kind: 'access', access });
+    const spec = await this.#needs.specNow().catch(() => this.#spec);
+    if (this.#store.disposed || isDeepStrictEqual(spec, this.#spec)) return;
+    this.#spec = spec;
+    for (const client of this.#clients.values()) client.send({ kind: 'spec', spec });
   }
 
   #start(order: ClientOrder): void {

@@ -19,9 +19,9 @@ it('a playground client backs off when each grant is answered with "lease not fo
     ],
   ]);
   onTestFinished(() => server.stop());
-  const access = { endpoints: [server.endpoint], user: null, tls: null };
+  const spec = { endpoints: [server.endpoint], user: null, tls: null };
   const self = new ClientContext(
-    { name: 'worker-1', role: 'worker', prefix: '/p/', clusterId: 0n, access, formerKey: null },
+    { name: 'worker-1', role: 'worker', prefix: '/p/', clusterId: 0n, spec, formerKey: null },
     () => undefined,
   );
   self.mirror.dispose();

@@ -11,9 +11,9 @@ it('a client whose rounds end at once begins them less and less often', async ()
   };
   const server = await LyingServer.start([[Lease.method.leaseGrant, grant]]);
   onTestFinished(() => server.stop());
-  const access = { endpoints: [server.endpoint], user: null, tls: null };
+  const spec = { endpoints: [server.endpoint], user: null, tls: null };
   const self = new ClientContext(
-    { name: 'worker-1', role: 'worker', prefix: '/lock/', clusterId: 0n, access, formerKey: null },
+    { name: 'worker-1', role: 'worker', prefix: '/lock/', clusterId: 0n, spec, formerKey: null },
     () => undefined,
   );
   onTestFinished(() => {

@@ -16,14 +16,14 @@ it('a client says that it is refused for as long as its role is revoked', async 
   onTestFinished(() => cluster.dispose());
   await enableAuth(cluster);
   const role = (verb: string) => cluster.etcdctl(['--user=root:secret', 'user', verb, 'alice', 'alices']);
-  const access = {
+  const spec = {
     endpoints: cluster.endpoints,
     user: { name: 'alice', password: 'wonder land' },
     tls: null,
   };
   const belief: Partial<Belief> = {};
   const self = new ClientContext(
-    { name: 'worker-1', role: 'worker', prefix: '/alice/', clusterId: 0n, access, formerKey: null },
+    { name: 'worker-1', role: 'worker', prefix: '/alice/', clusterId: 0n, spec, formerKey: null },
     (message) => message.kind === 'belief' && Object.assign(belief, message.belief),
   );
   onTestFinished(() => {

@@ -49,11 +49,11 @@ const plan: WorkloadPlan = {
 async function workloadOn({ endpoints }: TestCluster, { readOnly = false, helpers = launcher } = {}) {
   const credentials = openCredentials({ user: null, tls: null, readOnly });
   const client = store.add(new EtcdClient({ endpoints, credentials, log: silentLog }));
-  const access = () => Promise.resolve({ endpoints, user: null, tls: null });
-  return workloadWith({ client: () => client, access, launcher: helpers });
+  const target = () => Promise.resolve({ endpoints, user: null, tls: null });
+  return workloadWith({ client: () => client, target, launcher: helpers });
 }
 
-async function workloadWith(needs: Pick<WorkloadNeeds, 'client' | 'access' | 'launcher'>) {
+async function workloadWith(needs: Pick<WorkloadNeeds, 'client' | 'target' | 'launcher'>) {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-test-workload-'));
   store.defer(() => rm(folder, { recursive: true }));
   const client = needs.client();
@@ -284,7 +284,7 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
       const id = await remotes.save(null, { ...draft, name: user, user, password });
       return workloadWith({
         client: () => remotes.client(id),
-        access: () => remotes.access(id),
+        target: () => remotes.spec(id),
         launcher,
       });
     };
@@ -321,10 +321,10 @@ it('a workload reports a write that was acknowledged and never made', async () =
   const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
   proxy.garble(new RegExp(`${WORKLOAD_PREFIX}[^/]+/k`));
   const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
-  const access = () => Promise.resolve({ endpoints: [proxy.url], user: null, tls: null });
+  const target = () => Promise.resolve({ endpoints: [proxy.url], user: null, tls: null });
   const { workload, acknowledged, ended } = await workloadWith({
     client: () => client,
-    access,
+    target,
     launcher,
   });
   // Among so many keys, no later write brings it back.
@@ -342,9 +342,9 @@ it(
     const proxy = store.add(await TcpProxy.open(cluster.node('n1').clientPort));
     proxy.slow({ delayMs: 1000, bytesPerSecond: 10_000 });
     const client = store.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
-    const access = () =>
+    const target = () =>
       Promise.resolve({ endpoints: [proxy.url], user: null, tls: null, roundTripMs: 2000 });
-    const { workload, figures, ended } = await workloadWith({ client: () => client, access, launcher });
+    const { workload, figures, ended } = await workloadWith({ client: () => client, target, launcher });
     await workload.start({ ...plan, perSecond: 2 });
     await until(
       'an operation has ended',

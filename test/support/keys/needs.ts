@@ -14,7 +14,7 @@ export function contentsNeeds(client: ContentsNeeds['connections']['client'], jo
     connections: {
       client,
       has: () => true,
-      access: (ref) => Promise.resolve({ endpoints: client(ref).endpoints, tls: null, user: null }),
+      spec: (ref) => Promise.resolve({ endpoints: client(ref).endpoints, tls: null, user: null }),
     },
     jobs,
     values,
