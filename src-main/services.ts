@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { EngineInfo } from './app/area';
 import type { HostCapabilities } from './base/host/capabilities';
 import type { DisposableStore } from './base/lifecycle';
-import { LiveValue } from './base/live';
+import { derived, LiveValue } from './base/live';
 import type { Log } from './base/log';
 import { PerConnection } from './base/per-connection';
 import { Connections, type LocalConnections } from './connections/connections';
@@ -79,6 +79,7 @@ export async function openServices(
     await Toolchain.open({
       folder: join(dataFolder, 'etcd'),
       etcdPaths,
+      mirror: derived(settings.state, ({ mirror }) => mirror),
       path: options.path ?? process.env['PATH'] ?? '',
       users,
       jobs,
