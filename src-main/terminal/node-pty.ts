@@ -90,6 +90,11 @@ class NodePty implements Pty {
     this.#pty.resume();
   }
 
+  closeConsole(): void {
+    // After the end, the library would kill whatever has the program's pid by then.
+    if (process.platform === 'win32' && !this.#ended) this.#pty.kill();
+  }
+
   #look(on: boolean): void {
     if (this.#paused) clearInterval(this.#paused);
     this.#paused = on ? setInterval(() => this.#resumeWhenGone(), LOOK_MS) : null;

@@ -28,6 +28,8 @@ export interface Pty {
   /** Stops reading; the program blocks once the system's own buffer (some KiB) is full. */
   pause(): void;
   resume(): void;
+  /** On Windows, closes the console and ends its programs. Does nothing elsewhere, where signals end them. */
+  closeConsole(): void;
 }
 
 export interface PtyEvents {

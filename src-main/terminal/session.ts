@@ -13,8 +13,8 @@ const GIVE_UP_MS = 1000;
 /**
  * Ends the processes of the session that `leader` leads or led: sends SIGHUP, as a closing terminal does, and
  * SIGKILL to the rest after `graceMs`. Resolves when none is left, or when a process hangs in the kernel. A
- * process with a session of its own (setsid) wants to stay, and is left alone. On Windows only the leader is
- * ended, which closes the console of the others.
+ * process with a session of its own (setsid) wants to stay, and is left alone. On Windows it only kills a
+ * leader that outlasts its console.
  */
 export async function endSession(leader: number, graceMs: number): Promise<void> {
   const deadline = performance.now() + graceMs;

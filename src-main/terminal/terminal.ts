@@ -95,6 +95,7 @@ export class Terminal {
   async end(graceMs: number): Promise<void> {
     this.#closed = true;
     clearTimeout(this.#timer);
+    this.#pty.closeConsole();
     if (this.#exit.value === null) await endSession(this.#pty.pid, graceMs);
     // The end is reported a little after it happens.
     const deadline = performance.now() + graceMs;

@@ -57,6 +57,8 @@ export const terminalInfo = v.object({
   /** Path of its `etcdctl`; null when there is none, and PATH decides. */
   etcdctl: v.nullable(v.string()),
   notes: v.array(etcdctlNote),
+  /** The build of Windows whose ConPTY it runs on; absent on other systems. */
+  windowsBuild: v.optional(count),
   /** null while its shell runs. */
   exit: v.nullable(terminalExit),
 });

@@ -12,7 +12,7 @@ import { announceFailure } from '../../words/announce';
 import { formatNumber } from '../../words/format';
 import { Input } from './input';
 import { followOutput, type OutputSource } from './output';
-import type { HeldPaste, Screen, ScreenSize } from './screen';
+import type { HeldPaste, Screen, ScreenEvents, ScreenSize } from './screen';
 import { when } from './when';
 
 const READABLE = 'quorate.terminal.readable';
@@ -99,7 +99,7 @@ export const useTerminals = defineStore('terminals', () => {
     const end = new AbortController();
     const input = new Input((data) => engine.terminal.write({ terminal: id, data }));
     const state: ScreenState = reactive({ title: '', found: { index: -1, count: 0 } });
-    const screen = new Screen(textOf(terminal), {
+    const events: ScreenEvents = {
       typed: (data) => input.write(data),
       resized: (now) => resize(id, now),
       titled: (title) => (state.title = title),
@@ -108,7 +108,8 @@ export const useTerminals = defineStore('terminals', () => {
       follow: (uri) => (wishes.follow = uri),
       held: (paste) => (wishes.paste = paste),
       found: (result) => (state.found = result),
-    });
+    };
+    const screen = new Screen(textOf(terminal), events, terminal.windowsBuild);
     screen.readable = readable.value;
     let told: () => void = () => undefined;
     const wrote = new Promise<void>((resolve) => (told = resolve));

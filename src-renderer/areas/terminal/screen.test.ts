@@ -57,25 +57,23 @@ vi.mock('@xterm/xterm', async (original) => {
   };
 });
 
+const nothing = () => undefined;
+const text = { label: 'Terminal 1', missed: (bytes: number) => `${bytes} bytes` };
+const events = { typed, resized: nothing, titled: nothing, left: nothing, search: nothing, held, found: nothing, follow };
+
 let screen: Screen;
 beforeEach(() => {
   vi.clearAllMocks();
-  const nothing = () => undefined;
-  screen = new Screen(
-    { label: 'Terminal 1', missed: (bytes) => `${bytes} bytes` },
-    {
-      typed,
-      resized: nothing,
-      titled: nothing,
-      left: nothing,
-      search: nothing,
-      held,
-      found: nothing,
-      follow,
-    },
-  );
+  screen = new Screen(text, events);
 });
 afterEach(() => screen.dispose());
+
+it('tells xterm of a shell on Windows, so that a resize loses no lines', () => {
+  expect(made[0]?.options.windowsPty).toEqual({});
+  const onWindows = new Screen(text, events, 19_045);
+  onTestFinished(() => onWindows.dispose());
+  expect(made[0]?.options.windowsPty).toEqual({ backend: 'conpty', buildNumber: 19_045 });
+});
 
 it('copies the selection, and leaves the clipboard alone when there is none', () => {
   const copy = () => {

@@ -84,7 +84,8 @@ export class Screen implements OutputSink {
   #gpu: IDisposable | null = null;
   #shown: ResizeObserver | null = null;
 
-  constructor(text: ScreenText, events: ScreenEvents) {
+  /** ConPTY wraps lines and repaints after a resize in its own way, which depends on `windowsBuild`. */
+  constructor(text: ScreenText, events: ScreenEvents, windowsBuild?: number) {
     this.#text = text;
     this.#events = events;
     // Xterm draws and takes the pointer in px of the window, so its font has the size of the interface, and nothing else.
@@ -105,6 +106,7 @@ export class Screen implements OutputSink {
       minimumContrastRatio: 4.5,
       scrollback: LINES,
       theme: themeOf(),
+      windowsPty: windowsBuild === undefined ? {} : { backend: 'conpty', buildNumber: windowsBuild },
     });
     this.#terminal.loadAddon(this.#fit);
     this.#terminal.loadAddon(this.#search);
