@@ -48,6 +48,7 @@ const JUMPS_WITHIN_MS = 15_000;
  */
 export class ClusterIdentity {
   readonly #clusters = new LiveValue<readonly ClusterGroup[] | null>(null);
+  readonly #spares = new LiveValue<readonly string[]>([]);
   readonly #nextOrder: () => number;
   #endpoints: readonly string[] = [];
   #statuses: ReadonlyMap<string, SeenStatus> = new Map();
@@ -91,6 +92,11 @@ export class ClusterIdentity {
     if (!seen || seen.memberId === 0n) return false;
     const [first = endpoint] = [...this.#statuses].find(([, other]) => isSameMember(other, seen)) ?? [];
     return first !== endpoint && !this.#twins.areOne(first, endpoint);
+  }
+
+  /** The endpoints for which `isSpare` holds. */
+  get spares(): Live<readonly string[]> {
+    return this.#spares;
   }
 
   /** Whether a single endpoint leads to several clusters. */
@@ -241,6 +247,8 @@ export class ClusterIdentity {
       all.push(...ids.map((id) => ({ clusterId: hexId(id), endpoints: [endpoint] })));
     const clusters = all.length < 2 ? null : all;
     if (!isDeepStrictEqual(clusters, this.#clusters.value)) this.#clusters.value = clusters;
+    const spares = this.#endpoints.filter((endpoint) => this.isSpare(endpoint));
+    if (!isDeepStrictEqual(spares, this.#spares.value)) this.#spares.value = spares;
   }
 }
 

@@ -20,7 +20,7 @@ it('a shell is not started again in a terminal that is closed meanwhile', async 
         resize: nothing,
         pause: nothing,
         resume: nothing,
-closeConsole: nothing,
+        closeConsole: nothing,
       };
     },
   });

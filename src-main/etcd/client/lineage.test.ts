@@ -92,6 +92,16 @@ test('two addresses of one member are one cluster, also when the member restarts
   expect(groups(lineage)).toBeNull();
 });
 
+test('of two endpoints with one member ID, the later one is spare until both have followed the same writes', () => {
+  const lineage = lineageOf('a', 'b');
+  const { spares } = lineage.clusterIdentity;
+  for (const endpoint of ['b', 'a']) status(lineage, endpoint, {});
+  expect(spares.value).toEqual(['a']);
+  for (const revision of [6n, 7n])
+    for (const endpoint of ['b', 'a', 'b']) status(lineage, endpoint, { revision });
+  expect(spares.value).toEqual([]);
+});
+
 test('answers that were asked for at the same time prove nothing', () => {
   const lineage = lineageOf('a', 'b');
   for (let n = 0; n < 5; n++) {

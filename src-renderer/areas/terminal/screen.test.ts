@@ -59,7 +59,16 @@ vi.mock('@xterm/xterm', async (original) => {
 
 const nothing = () => undefined;
 const text = { label: 'Terminal 1', missed: (bytes: number) => `${bytes} bytes` };
-const events = { typed, resized: nothing, titled: nothing, left: nothing, search: nothing, held, found: nothing, follow };
+const events = {
+  typed,
+  resized: nothing,
+  titled: nothing,
+  left: nothing,
+  search: nothing,
+  held,
+  found: nothing,
+  follow,
+};
 
 let screen: Screen;
 beforeEach(() => {
