@@ -5,6 +5,7 @@ import type { HostCapabilities } from '../base/host/capabilities';
 import { LiveValue } from '../base/live';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
+import { checkForUpdates } from '../updates/check-for-updates';
 
 /** What does not change while the engine runs. */
 export type EngineInfo = Omit<AppInfo, 'folderProblem'>;
@@ -24,6 +25,7 @@ export function appArea(
     stage: os.stage.handler(({ signal }) => serveLive(stage, signal)),
     present: os.present.handler(({ input }) => void (stage.value = input)),
     audienceUrl: os.audienceUrl.handler(({ context }) => context.audienceUrl ?? null),
+    checkForUpdates: os.checkForUpdates.handler(({ signal }) => checkForUpdates(info.version, signal)),
     pickFile: os.pickFile.handler(async ({ input }) => {
       if (!host.pickFile)
         throw new Failure('UNSUPPORTED_HERE', { action: 'choose-file', platform: host.kind });

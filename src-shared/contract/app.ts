@@ -25,6 +25,13 @@ export type AppInfo = v.InferOutput<typeof appInfo>;
 /** `now` is the engine's time of day, in milliseconds since 1970. */
 export const hello = v.object({ ...appInfo.entries, now: v.number() });
 
+const updateCheck = v.variant('kind', [
+  /** `url` is the release's web page. */
+  v.object({ kind: v.literal('newer'), version: v.string(), url: v.string() }),
+  v.object({ kind: v.picklist(['upToDate', 'noRelease', 'noAddress', 'unreadable']) }),
+]);
+export type UpdateCheck = v.InferOutput<typeof updateCheck>;
+
 const stage = v.object({ cluster: v.nullable(v.string()) });
 
 export const app = {
@@ -35,6 +42,8 @@ export const app = {
   present: procedure.input(stage).output(v.void()),
   /** The view-only URL for an audience; null when the host serves no browsers. */
   audienceUrl: procedure.output(v.nullable(v.string())),
+  /** Asks the address that was set at build time for the latest release. DOWNLOAD_FAILED. */
+  checkForUpdates: procedure.output(updateCheck),
   /** Lets the user choose a file on the engine's machine; null when they cancel. UNSUPPORTED_HERE. */
   pickFile: procedure
     .input(v.object({ title: v.string() }))

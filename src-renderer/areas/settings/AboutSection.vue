@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { engineInfo } from '../../rpc/engine';
+import CheckForUpdates from './CheckForUpdates.vue';
 import SettingsSection from './SettingsSection.vue';
 const facts = computed(() => {
   const info = engineInfo.value;
@@ -23,5 +24,6 @@ const facts = computed(() => {
         <dd class="select-text">{{ fact.value }}</dd>
       </template>
     </dl>
+    <CheckForUpdates />
   </SettingsSection>
 </template>

@@ -35,6 +35,17 @@ export default {
     platform: 'System',
     licence: 'Licence',
   },
+  updates: {
+    check: 'Check for updates',
+    newer: 'Quorate {version} is available.',
+    open: 'Open the release page',
+    results: {
+      upToDate: 'You have the latest release.',
+      noRelease: 'No release has been published yet.',
+      noAddress: 'This build has no address to ask for updates. Look for them where you got Quorate.',
+      unreadable: 'The server’s answer names no release. Check the network and try again.',
+    },
+  },
   noSecretStore: 'The system’s secret store is not available',
   noSecretStoreText: 'A password that you type is kept only until Quorate closes.',
 };
