@@ -45,6 +45,7 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     setKeepRunning: os.setKeepRunning.handler(({ input }) =>
       clusters.setKeepRunning(input.cluster, input.keep),
     ),
+    setShared: os.setShared.handler(({ input }) => clusters.setShared(input.cluster, input.isShared)),
     setEtcd: os.setEtcd.handler(({ input }) =>
       clusters.setEtcd(input.cluster, input.etcdPath, input.version),
     ),

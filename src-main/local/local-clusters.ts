@@ -132,7 +132,13 @@ export class LocalClusters implements Disposable {
   }
 
   async setKeepRunning(cluster: string, keepRunning: boolean): Promise<void> {
-    await this.#cluster(cluster).setKeepRunning(keepRunning);
+    await this.#cluster(cluster).change({ keepRunning, drill: undefined });
+  }
+
+  /** Lets other users connect, or shuts them out and closes their connections. Restarts no node. */
+  async setShared(id: string, isShared: boolean): Promise<void> {
+    const cluster = this.#cluster(id);
+    await cluster.change({ isShared }).finally(() => cluster.links.update());
   }
 
   /**
@@ -254,7 +260,7 @@ export class LocalClusters implements Disposable {
     return savedEntriesOf(this.#cluster(cluster).nodes);
   }
 
-  /** Disturbs the links of a cluster; returns the ID of the fault. Throws NOT_FOUND, LINKS_DIRECT. */
+  /** Disturbs the links of a cluster; returns the ID of the fault. Throws NOT_FOUND, NODE_UNPROTECTED. */
   disturb(cluster: string, fault: LinkFault): Promise<string> {
     return this.#cluster(cluster).links.disturb(fault);
   }
@@ -264,7 +270,7 @@ export class LocalClusters implements Disposable {
     await this.#cluster(cluster).links.heal(id);
   }
 
-  /** Closes the connections between two nodes once. Throws NOT_FOUND, LINKS_DIRECT. */
+  /** Closes the connections between two nodes once. Throws NOT_FOUND, NODE_UNPROTECTED. */
   async dropLink(cluster: string, [one, other]: readonly [string, string]): Promise<void> {
     await this.#cluster(cluster).links.drop(one, other);
   }
@@ -272,6 +278,11 @@ export class LocalClusters implements Disposable {
   /** See `Registry.close`. */
   close(): Promise<void> {
     return this.#registry.close();
+  }
+
+  /** See `Registry.leave`. */
+  leave(): Promise<void> {
+    return this.#registry.leave();
   }
 
   dispose(): Promise<void> {

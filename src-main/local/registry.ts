@@ -6,10 +6,10 @@ import { errorText, Failure, isFailure } from '../base/failure';
 import type { Live } from '../base/live';
 import { LiveValue, pause } from '../base/live';
 import type { Log } from '../base/log';
+import type { Launcher } from '../base/programs/launcher';
 import type { Recorder } from '../base/etcdctl/recorder';
 import { LocalCluster } from './cluster/cluster';
 import { newCluster } from './cluster/new-cluster';
-import { Links } from './links/links';
 import { findPorts, firstPort } from './process/ports';
 import type { ProcessEntry } from './process/process-entry';
 import type { ProcessTable } from './process/process-table';
@@ -39,8 +39,8 @@ export interface RegistryOptions {
   readonly refreshMs: () => number;
   readonly commands: Recorder;
   readonly log: Log;
-  /** See `LinksOptions`. */
-  readonly linkThread: string | null;
+  /** Starts the clusters' relays. */
+  readonly launcher: Launcher;
   /** The system's table by default. */
   readonly table?: ProcessTable;
 }
@@ -53,19 +53,18 @@ export class Registry {
   readonly #options: RegistryOptions;
   readonly #table: ProcessTable;
   readonly #store: RecordStore;
-  readonly #links: Links;
   #unreadable: readonly UnreadableCluster[] = [];
   readonly #clusters = new Map<string, LocalCluster>();
   readonly #state: LiveValue<ClustersState>;
   readonly #supervisor: Supervisor;
   #creation: Promise<unknown> = Promise.resolve();
   #close: Promise<void> | null = null;
+  #isLeaving = false;
 
   private constructor(options: RegistryOptions, store: RecordStore) {
     this.#options = options;
     this.#table = options.table ?? systemProcesses();
     this.#store = store;
-    this.#links = new Links({ thread: options.linkThread, log: options.log });
     this.#state = new LiveValue<ClustersState>({ clusters: [], unreadable: [] });
     const all = () => [...this.#clusters.values(), ...this.#unreadable];
     this.#supervisor = new Supervisor(this.#table, all, options.log);
@@ -80,8 +79,6 @@ export class Registry {
     const read = await store.readAll();
     const clusters = new Registry(options, store);
     if (read.records.length + read.unreadable.length > 0) await clusters.#adopt(read);
-    // The first thing to do in an empty window is to create a cluster.
-    else clusters.#links.warm();
     return clusters;
   }
 
@@ -112,8 +109,6 @@ export class Registry {
 
   /** An unused name, and the first of the ports that a cluster of `size` would get; null when none are free. */
   async suggest(size: number, stem: string): Promise<{ name: string; firstPort: number | null }> {
-    // The caller is about to create a cluster.
-    this.#links.warm();
     const name = this.takenNames().numbered(stem);
     const first = await findPorts(firstPort(), { count: 2 * size, reserved: this.#reserved() }).catch(
       () => null,
@@ -214,6 +209,12 @@ export class Registry {
     return this.#close;
   }
 
+  /** As `close`, but leaves every cluster running, with its relay and its faults. Changes nothing after `close`. */
+  leave(): Promise<void> {
+    this.#isLeaving ||= this.#close === null;
+    return this.close();
+  }
+
   async #adopt({ records, unreadable }: ReadRecords): Promise<void> {
     const locate = async (path: string) => (await this.#options.toolchain.locate?.(path)) ?? path;
     const located = await Promise.all(records.map((record) => withLocatedEtcd(record, locate)));
@@ -260,11 +261,12 @@ export class Registry {
       reserved: () => this.#reserved(({ id }) => id !== record.id),
       inUse: () => this.#portsOf(({ id, nodes }) => id !== record.id && nodes.some(({ lives }) => lives)),
       closing: () => this.#close !== null,
+      leaving: () => this.#isLeaving,
       did: (command) => {
         const connection = { kind: 'local', cluster: record.id } as const;
         this.#options.commands.record({ connection, area: 'members', command }, null);
       },
-      links: this.#links,
+      launcher: this.#options.launcher,
       table: this.#table,
       refreshMs: this.#options.refreshMs,
       log: this.#options.log,
@@ -276,9 +278,9 @@ export class Registry {
   }
 
   async #closeAll(): Promise<void> {
-    const all = [...this.#clusters.values(), ...this.#unreadable];
+    const all = [...this.#clusters.values(), ...(this.#isLeaving ? [] : this.#unreadable)];
     const ends = await Promise.allSettled(all.map((cluster) => cluster.close()));
-    await Promise.all([this.#supervisor.dispose(), this.#links.dispose()]);
+    await this.#supervisor.dispose();
     for (const end of ends) if (end.status === 'rejected') throw end.reason;
   }
 

@@ -67,6 +67,8 @@ export const cluster = v.object({
   tuning: clusterTuning,
   /** Whether its nodes keep running when the app closes. */
   keepRunning: v.boolean(),
+  /** Whether other users of the machine may connect. Only Linux can keep them out. */
+  isShared: v.boolean(),
   /** The title of the drill that made it, if the app was killed before it could delete it. */
   leftByDrill: v.optional(v.string()),
   folder: v.string(),
@@ -229,6 +231,8 @@ export const local = {
     .input(v.object({ cluster: v.string(), name: clusterName }))
     .output(v.object({ cluster: v.string() })),
   setKeepRunning: procedure.input(v.object({ cluster: v.string(), keep: v.boolean() })).output(done),
+  /** Lets other users and containers connect at 127.0.0.1, or shuts them out and closes their connections. Restarts no node. */
+  setShared: procedure.input(v.object({ cluster: v.string(), isShared: v.boolean() })).output(done),
   /**
    * Selects another installed etcd; takes effect at the cluster's next start. Refused while a node has a process, for
    * an older minor version than the one that wrote the data, and for one that is more than one minor version newer.
@@ -255,7 +259,7 @@ export const local = {
   restartNode: procedure.input(ofNode).output(done),
   /** Restarts each of these nodes once the one before serves. Skips those that were stopped or restarted meanwhile. */
   restartNodes: procedure.input(v.object({ cluster: v.string(), nodes: v.array(v.string()) })).output(done),
-  /** Disturbs links until `heal`, or until no node runs. Refused where nodes reach each other without the app. */
+  /** Disturbs links until `heal`, or until no node runs, also while the app is closed. NODE_UNPROTECTED. */
   disturb: procedure
     .input(v.object({ cluster: v.string(), fault: linkFault }))
     .output(v.object({ id: v.string() })),

@@ -28,8 +28,8 @@ export const trouble = v.picklist([
   'downgrade-enabled',
   /** etcd 3.6 panics while it replays the changes of the members. Its database is not affected. */
   'members-unreadable',
-  /** Another program has the port where the other nodes would reach it. */
-  'peer-port-taken',
+  /** Another program has a port that the relay should hold for it. */
+  'relay-port-taken',
   'no-answer',
   'no-leader',
   /** It names a leader, but gets no entries from it. */
@@ -122,13 +122,8 @@ export const clusterNode = v.object({
   folder: v.string(),
   logFile: v.string(),
   state: nodeState,
-  /**
-   * Why web pages in a browser of this machine can write through it; null when they cannot. `direct-links`: its etcd listens at
-   * its peer port, which etcd does not protect.
-   */
-  openToPages: v.nullable(v.literal('direct-links')),
-  /** Whether it has a process, and its links to the other nodes go through the app. */
-  isLinked: v.boolean(),
+  /** An earlier release started its process, so other users can reach it, and no fault can be set, until it restarts. */
+  isUnprotected: v.optional(v.literal(true)),
   /** The role that it gets once it has joined and caught up; null when it has that role, or is a founding member. */
   joins: v.nullable(v.picklist(['voter', 'learner'])),
   /** It is still joining, and may not have all the data yet. */

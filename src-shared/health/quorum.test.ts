@@ -56,7 +56,7 @@ it.each<[string, Cluster | null, Partial<MembersState>, Partial<Quorum>]>([
   ['a link too slow for an election', { ...whole, faults: [slow] }, {}, { up: 3, spare: 0 }],
   [
     'a taken peer port',
-    third({ state: unhealthy('peer-port-taken') }),
+    third({ state: unhealthy('relay-port-taken') }),
     { rows: [n1, n2, leaderlessRow(2)] },
     { up: 2 },
   ],

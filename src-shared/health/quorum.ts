@@ -72,5 +72,5 @@ function canVote({ role, node }: Member): boolean {
   if (node && isStalled(node.state)) return false;
   if (role !== 'candidate') return serves(role) || role === 'untold' || role === 'proxy';
   // The others cannot reach a node whose peer port is taken.
-  return !(node?.state.kind === 'unhealthy' && node.state.reason.trouble === 'peer-port-taken');
+  return !(node?.state.kind === 'unhealthy' && node.state.reason.trouble === 'relay-port-taken');
 }

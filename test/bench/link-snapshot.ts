@@ -1,9 +1,9 @@
 import { rm } from 'node:fs/promises';
-import type { Links } from '../../src-main/local/links/links';
-import { PEER_SOCKET_URL, peerSocket } from '../../src-main/local/process/peer-socket';
+import { AT_SOCKETS, socketIn } from '../../src-main/local/process/listening';
 import { planCluster } from '../support/etcd/etcd';
 import type { TestNode } from '../support/etcd/etcd-node';
 import { putAll } from '../support/etcd/put-all';
+import type { TestRelay } from '../support/test-relay';
 import { until } from '../support/until';
 import { median, print } from './measure';
 
@@ -13,10 +13,10 @@ const SIZE = 400;
 const AT_ONCE = 10;
 
 /**
- * Measures how long a new follower of a real etcd takes to receive a snapshot of 400 MiB through the app, where it listens at a
+ * Measures how long a new follower of a real etcd takes to receive a snapshot of 400 MiB through the relay, where it listens at a
  * socket as local nodes do; the floor is a direct link.
  */
-export async function linkSnapshot(links: Links): Promise<void> {
+export async function linkSnapshot(links: TestRelay): Promise<void> {
   const cluster = await planCluster({ size: 3, flags: ['--snapshot-count=100'] });
   try {
     const [follower, ...others] = cluster.nodes;
@@ -40,8 +40,8 @@ export async function linkSnapshot(links: Links): Promise<void> {
     const rounds: { direct: number; linked: number }[] = [];
     for (let round = 0; round < ROUNDS; round++) {
       const direct = await receive([]);
-      await links.open(port, peerSocket(follower.folder));
-      rounds.push({ direct, linked: await receive([`--listen-peer-urls=${PEER_SOCKET_URL}`]) });
+      await links.open(port, socketIn(follower.folder, AT_SOCKETS.peer) ?? '');
+      rounds.push({ direct, linked: await receive([`--listen-peer-urls=${AT_SOCKETS.peer}`]) });
       await links.close(port);
     }
     print({

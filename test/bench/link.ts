@@ -1,9 +1,9 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
-import { silentLog } from '../../src-main/base/log';
-import { Links } from '../../src-main/local/links/links';
 import { findPorts } from '../../src-main/local/process/ports';
+import { TestRelay } from '../support/test-relay';
+import { linkClient } from './link-client';
 import { linkSnapshot } from './link-snapshot';
 import { median, print } from './measure';
 
@@ -18,12 +18,12 @@ const ROUNDS = 5;
 const SLICE_MS = 10;
 
 /**
- * Measures what the app adds to a link between two nodes: to a message of 200 bytes there and back, to messages while the
- * engine is busy without a pause, to 512 MiB from memory to memory, and to a snapshot of a real etcd. The floor is a direct
+ * Measures what the relay adds to a link between two nodes: to a message of 200 bytes there and back, to messages while the
+ * engine is busy without a pause, to 512 MiB from memory to memory, and to a client and a snapshot of a real etcd. The floor is a direct
  * connection in the same round.
  */
 export async function link(): Promise<void> {
-  const links = new Links({ thread: resolve('out/preload/links.js'), log: silentLog });
+  const links = new TestRelay();
   const server = ends('serve');
   try {
     const [listens] = (await once(server, 'message')) as [number];
@@ -44,6 +44,7 @@ export async function link(): Promise<void> {
       unit: 'ms',
       floor: of(({ direct }) => direct.bulk),
     });
+    await linkClient(links);
     await linkSnapshot(links);
   } finally {
     server.kill();

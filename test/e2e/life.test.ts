@@ -2,7 +2,6 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { App } from '../support/app/app';
 import { e2eHost, launch } from '../support/app/app';
 import { ClusterView } from '../support/views/cluster-view';
-import { nodesIn } from '../support/app/cluster-record';
 import { TestHome } from '../support/app/home';
 import { expectNothingRuns } from '../support/app/leaks';
 import { nodeProcesses } from '../support/app/node-processes';
@@ -94,11 +93,6 @@ describe('the app', () => {
     const { app: first, view } = await openWithCluster();
     await view.choose('Keep running when Quorate closes');
     await first.page.getByText('Stays running').waitFor();
-    // The nodes restart for it, one after the other.
-    await until('all nodes reach each other without the app', () =>
-      nodesIn(home).every(({ isLinked }) => !isLinked),
-    );
-    await view.untilLed(3);
     const before = nodeProcesses(home);
     await first.close();
     expect(nodeProcesses(home)).toEqual(before);
@@ -113,32 +107,6 @@ describe('the app', () => {
       async () => (await app.page.getByText('Stays running').count()) === 0,
     );
   });
-
-  it(
-    'names the nodes that still need it when a cluster with a dead node is to be kept, and restarts them',
-    { tags: ['long'] },
-    async () => {
-      const { app, view } = await openWithCluster();
-      await view.act('Kill', 'n2');
-      await view.untilRing(
-        'two nodes are up',
-        (ring) => ring.filter(({ state }) => state === 'up').length === 2,
-      );
-      await view.choose('Keep running when Quorate closes');
-      const notice = app.page.getByRole('alert').filter({ hasText: 'still go through Quorate' });
-      await notice.getByText('The links of n1, n3 still').waitFor();
-      await app.page.getByRole('button', { name: 'Start stopped nodes' }).click();
-      await view.untilLed(3);
-      await notice.getByRole('button', { name: 'Restart 2 nodes, one by one' }).click();
-      await notice.waitFor({ state: 'detached' });
-      await until('all nodes reach each other without the app', () =>
-        nodesIn(home).every(({ isLinked }) => !isLinked),
-      );
-      await view.untilLed(3);
-      await view.choose('Keep running when Quorate closes');
-      await app.page.getByText('Stays running').waitFor({ state: 'detached' });
-    },
-  );
 
   it('deletes a cluster and its data after its name was typed', { tags: ['long'] }, async () => {
     const { app, view } = await openWithCluster();

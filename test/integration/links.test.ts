@@ -1,17 +1,16 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { silentLog } from '../../src-main/base/log';
 import { status } from '../../src-main/etcd/calls/maintenance';
 import { EtcdChannel } from '../../src-main/etcd/client/channel';
 import { rulesOf } from '../../src-main/local/links/faults';
-import { Links } from '../../src-main/local/links/links';
 import { findPorts, firstPort } from '../../src-main/local/process/ports';
 import type { LinkFault } from '../../src-shared/contract/links';
 import { scenarioEtcds, planCluster, type TestCluster } from '../support/etcd/etcd';
+import { TestRelay } from '../support/test-relay';
 import { until } from '../support/until';
 
-/** Where a node listens whose links go through the app. */
+/** Where a node listens whose links go through the relay. */
 const behind = (peerPort: number) => peerPort - 10_000;
 const portOf = (url: string) => Number(new URL(url).port);
 
@@ -22,7 +21,7 @@ describe.each(scenarioEtcds())('the links between nodes of etcd $version', ({ fo
   });
 
   async function linked(size: number) {
-    const links = new Links({ thread: null, log: silentLog });
+    const links = new TestRelay();
     ends.push(() => links.dispose());
     const cluster = await planCluster({
       folder,
@@ -34,7 +33,7 @@ describe.each(scenarioEtcds())('the links between nodes of etcd $version', ({ fo
     for (const { peerPort } of nodes) await links.open(peerPort, behind(peerPort));
     for (const node of cluster.nodes) node.start();
     await cluster.healthy();
-    const disturb = (...faults: readonly LinkFault[]) => links.rule('one', rulesOf(faults, nodes));
+    const disturb = (...faults: readonly LinkFault[]) => links.rule(rulesOf(faults, nodes));
     const drop = (one: string, other: string) =>
       links.drop(portOf(cluster.node(one).peerUrl), portOf(cluster.node(other).peerUrl));
     return { cluster, disturb, drop };
@@ -150,16 +149,17 @@ describe.each(scenarioEtcds())('the links between nodes of etcd $version', ({ fo
 });
 
 it('a node that runs gets its links as soon as another program has left its port', async () => {
-  const links = new Links({ thread: null, log: silentLog });
+  const links = new TestRelay();
   const listening = (server: Server) => once(server.listen(0, '127.0.0.1'), 'listening');
   const [stranger, node] = [createServer(), createServer((socket) => socket.end('from the node'))];
   try {
     await Promise.all([listening(stranger), listening(node)]);
     const [port, listens] = [stranger, node].map((server) => (server.address() as AddressInfo).port);
-    const opened = links.open(port ?? 0, listens ?? 0);
+    await links.open(port ?? 0, listens ?? 0);
     await once(stranger.close(), 'close');
-    await opened;
-    const [heard] = (await once(connect(port ?? 0, '127.0.0.1'), 'data')) as [Buffer];
+    const [heard] = (await until('the port is open', () =>
+      once(connect(port ?? 0, '127.0.0.1'), 'data').catch(() => null),
+    )) as [Buffer];
     expect(heard.toString()).toBe('from the node');
   } finally {
     node.close();
@@ -167,29 +167,13 @@ it('a node that runs gets its links as soon as another program has left its port
   }
 });
 
-it('a thread that cannot start is tried again after longer and longer pauses', async () => {
-  const told: { message: string; at: number }[] = [];
-  const tell = (message: string) => void told.push({ message, at: performance.now() });
-  const log = { ...silentLog, warn: tell, error: tell };
-  const links = new Links({ thread: '/no/such/thread.js', log });
-  const starts = () => told.filter(({ message }) => message === 'the links between nodes failed');
-  for (const port of [1, 2, 3]) void links.open(port, 1);
-  try {
-    await until('it has failed six times', () => starts().length >= 6);
-    const [first, last] = [starts()[0]?.at ?? 0, starts()[5]?.at ?? 0];
-    expect(last - first).toBeGreaterThan(700);
-    expect(told.length).toBeLessThan(3 * starts().length);
-  } finally {
-    await links.dispose();
-  }
-});
-
 describe('a node that others connect to', () => {
-  const links = new Links({ thread: null, log: silentLog });
+  let links: TestRelay;
   const node = createServer((socket) => socket.pipe(socket).on('error', () => undefined));
   const sockets: Socket[] = [];
   let [port, friend, other]: readonly number[] = [];
   beforeAll(async () => {
+    links = new TestRelay();
     await once(node.listen(0, '127.0.0.1'), 'listening');
     const from = await findPorts(firstPort(), { count: 3, reserved: new Map() });
     [port, friend, other] = [from, from + 1, from + 2];

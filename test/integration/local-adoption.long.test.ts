@@ -17,6 +17,8 @@ import {
   pidOf,
 } from '../support/local-clusters';
 import { watchElections } from '../support/elections';
+import { relaysIn } from '../support/test-relay';
+import { portIsFree } from '../../src-main/local/process/ports';
 import { until } from '../support/until';
 import { forTest } from '../support/for-test';
 
@@ -52,8 +54,8 @@ describe.each(etcdFolders())('after the app was killed, with etcd $version, the 
   it('has the same processes, the same data, and full power over them', async () => {
     const before = await serving();
     const pids = before.nodes.map(pidOf);
-    await fixture.etcdctl(before, 'put', 'written', 'before');
     await engine.crash();
+    await fixture.etcdctl(before, 'put', 'written', 'before');
 
     const clusters = await fixture.open();
     const after = clusterOf(clusters, before.id);
@@ -114,12 +116,14 @@ describe.each(etcdFolders())('after the app was killed, with etcd $version, the 
       const before = await serving();
       const { name, peerPort } = before.nodes[1] ?? { name: '', peerPort: 0 };
       await engine.crash();
+      for (const pid of relaysIn(fixture.folder)) process.kill(pid, 'SIGKILL');
+      await until('the port is free', () => portIsFree(peerPort));
       const squatter = createServer((socket) => socket.destroy()).listen(peerPort, '127.0.0.1');
       await once(squatter, 'listening');
       try {
         const clusters = await fixture.open();
         expect(await nodeState(clusters, before.id, name, 'unhealthy')).toMatchObject({
-          reason: { trouble: 'peer-port-taken' },
+          reason: { trouble: 'relay-port-taken' },
           failure: { code: 'NODE_PORT_TAKEN', data: { node: name, port: peerPort, pid: process.pid } },
         });
         squatter.close();

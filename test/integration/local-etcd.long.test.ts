@@ -75,8 +75,7 @@ describe('the etcd of a cluster', () => {
       await fixture.etcdctl(clusterOf(clusters, id), 'put', 'kept', 'yes');
 
       await install(to);
-      await expect(clusters.setKeepRunning(id, true)).rejects.toMatchObject({ code: 'ETCD_REPLACED' });
-      await clusters.setKeepRunning(id, false);
+      await expect(clusters.restartNode(id, 'n1')).rejects.toMatchObject({ code: 'ETCD_REPLACED' });
       await allNodes(clusters, id, 'up');
       expect(clusterOf(clusters, id).dataVersion).toBe(from.version);
 

@@ -11,7 +11,6 @@ import {
   LocalFixture,
   nodeOf,
   nodeState,
-  pidOf,
   plan,
   startedCluster,
 } from '../support/local-clusters';
@@ -21,7 +20,7 @@ import { forTest } from '../support/for-test';
 
 const [etcd] = etcdFolders().slice(-1);
 
-/** What other processes see of a cluster whose links are led through the app, or no more. */
+/** What other processes see of a cluster whose links have faults. */
 describe('the links of a local cluster', () => {
   let fixture: LocalFixture;
   beforeEach(async () => {
@@ -53,58 +52,6 @@ describe('the links of a local cluster', () => {
     });
     const { header } = await put(client, { key: Buffer.from('a') });
     expect(header?.revision).toBe(2n);
-  });
-
-  it('are whole and direct when it is to keep running, and can be cut again when it is not', async () => {
-    const { clusters, id, first } = await cluster(3);
-    await clusters.disturb(id, { kind: 'cut-off', node: first });
-    await leader(clusters, id, first);
-    await clusters.heal(id, null);
-    await leader(clusters, id);
-    await allNodes(clusters, id, 'up');
-    await clusters.disturb(id, { kind: 'link', from: 'n1', to: 'n2', bothWays: true, trouble: slow });
-    await clusters.setKeepRunning(id, true);
-    expect(clusterOf(clusters, id).faults).toEqual([]);
-    await expect(clusters.disturb(id, { kind: 'cut-off', node: 'n1' })).rejects.toMatchObject({
-      code: 'LINKS_DIRECT',
-    });
-    await expect(clusters.dropLink(id, ['n1', 'n2'])).rejects.toMatchObject({ code: 'LINKS_DIRECT' });
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBe('direct-links');
-    await clusters.setKeepRunning(id, false);
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
-    await clusters.disturb(id, { kind: 'cut-off', node: 'n1' });
-    await clusters.heal(id, null);
-  });
-
-  it('become direct also for a node that is still without a leader when its cut is healed', async () => {
-    const { clusters, id } = await cluster(3);
-    await clusters.disturb(id, { kind: 'cut-off', node: 'n2' });
-    await nodeState(clusters, id, 'n2', 'unhealthy');
-    const pids = () => clusterOf(clusters, id).nodes.map(pidOf);
-    const before = pids();
-    await clusters.setKeepRunning(id, true);
-    expect(pids().filter((pid) => before.includes(pid))).toEqual([]);
-    await clusters.stop(id);
-  });
-
-  it('become direct when the app closes, for a kept node that was alone before', async () => {
-    const { clusters, id } = await cluster(1);
-    const pid = pidOf(nodeOf(clusters, id, 'n1'));
-    await clusters.setKeepRunning(id, true);
-    expect(pidOf(nodeOf(clusters, id, 'n1'))).toBe(pid);
-    await clusters.addNode(id, true);
-    await until('n2 has its vote', () => nodeOf(clusters, id, 'n2').joins === null);
-    const before = clusterOf(clusters, id);
-    await fixture.close();
-    await until('they agree without the app', () =>
-      fixture.etcdctl(before, 'put', 'a', 'b').then(
-        () => true,
-        () => false,
-      ),
-    );
-    const again = await fixture.open();
-    await allNodes(again, id, 'up');
-    await again.stop(id);
   });
 
   it('leave no group of nine nodes a quorum when they are split into three, until they are healed', async () => {
@@ -164,17 +111,6 @@ describe('the links of a local cluster', () => {
     expect(clusterOf(clusters, id).faults.map(({ fault }) => fault)).toEqual([ofOthers]);
     await clusters.addNode(id, true);
     await until('n3 has its vote', () => nodeOf(clusters, id, 'n3').joins === null);
-  });
-
-  it('stay as they are while a restart could cost the quorum, and a paused node stays paused', async () => {
-    const { clusters, id } = await cluster(3);
-    await clusters.pauseNode(id, 'n3');
-    await nodeState(clusters, id, 'n3', 'paused');
-    const pids = () => ['n1', 'n2', 'n3'].map((name) => pidOf(nodeOf(clusters, id, name)));
-    const before = pids();
-    await clusters.setKeepRunning(id, true);
-    expect(pids()).toEqual(before);
-    await clusters.setKeepRunning(id, false);
   });
 });
 

@@ -7,7 +7,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { defaultTuning } from '../../src-shared/contract/local';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
-import * as peerSocket from '../../src-main/local/process/peer-socket';
+import * as listening from '../../src-main/local/process/listening';
 import { openBrowser } from '../support/app/served-app';
 import { etcdFolders, firstEtcd } from '../support/etcd/etcd';
 import {
@@ -72,9 +72,9 @@ function listeningPorts(pid: number): readonly number[] {
   const sockets = new Set(
     readdirSync(`/proc/${pid}/fd`).map((name) => readlinkSync(`/proc/${pid}/fd/${name}`)),
   );
-  const listening = /^\s*\d+: \w+:(\w{4}) \S+ 0A (?:\S+\s+){5}(\d+)/gm;
-  return [...readFileSync(`/proc/${pid}/net/tcp`, 'utf8').matchAll(listening)].flatMap(
-    ([, port = '', inode]) => (sockets.has(`socket:[${inode}]`) ? [parseInt(port, 16)] : []),
+  const rows = /^\s*\d+: \w+:(\w{4}) \S+ 0A (?:\S+\s+){5}(\d+)/gm;
+  return [...readFileSync(`/proc/${pid}/net/tcp`, 'utf8').matchAll(rows)].flatMap(([, port = '', inode]) =>
+    sockets.has(`socket:[${inode}]`) ? [parseInt(port, 16)] : [],
   );
 }
 
@@ -112,7 +112,6 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
       health: 'true',
     });
     expect(await (await fetch(`${clientUrl}/metrics`)).text()).toContain('etcd_server_has_leader 1');
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
   });
 
   it.each([1, 5])('lets no page reach the peer port of any of %i nodes', { tags: ['long'] }, async (size) => {
@@ -122,16 +121,14 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
         expect(await rebound(node.peerPort, path, body), path).toBe(421);
       expect((await fetch(`http://127.0.0.1:${node.peerPort}/version`)).status).toBe(200);
     }
-    const listening = (await fixture.processes()).map(({ pid }) => listeningPorts(pid));
-    expect(listening.flat().sort()).toEqual(
-      clusterOf(clusters, id)
-        .nodes.map(({ clientPort }) => clientPort)
-        .sort(),
-    );
+    expect((await fixture.processes()).flatMap(({ pid }) => listeningPorts(pid))).toEqual([]);
   });
 
   it('lets no page reach a node that has a port in place of a socket, as on Windows', async () => {
-    const rule = vi.spyOn(peerSocket, 'takesPeerSocket').mockReturnValue(false);
+    const { chooseListening } = listening;
+    const rule = vi
+      .spyOn(listening, 'chooseListening')
+      .mockImplementation((node) => chooseListening(node, 'win32'));
     onTestFinished(() => rule.mockRestore());
     const tuning = { ...defaultTuning, extraFlags: ['--peer-auto-tls=false'] };
     const id = await startedCluster(clusters, plan(2, { tuning }));
@@ -141,7 +138,6 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     for (const scheme of ['http', 'https'])
       expect(await fromPage(`${scheme}://127.0.0.1:${port}/members`, { mode: 'no-cors' })).toBe('unreadable');
     await expect(rebound(port, '/members')).rejects.toThrow();
-    expect(node.openToPages).toBeNull();
 
     await clusters.killNode(id, 'n1');
     truncateSync(join(clusterOf(clusters, id).folder, 'n1', 'data', 'fixtures', 'peer', 'key.pem'));
@@ -154,8 +150,7 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     const id = await create();
     const { logFile } = nodeOf(clusters, id, 'n1');
     appendFileSync(logFile, `${'x'.repeat(2 ** 20 - 1)}\n`.repeat(65));
-    await until('the log is cut', () => statSync(logFile).size < 2 ** 20);
-    expect(statSync(`${logFile}.1`).size).toBe(16 * 2 ** 20);
+    await until('the log is cut', () => statSync(`${logFile}.1`).size === 16 * 2 ** 20);
 
     await clusters.stop(id);
     expect(readFileSync(logFile, 'utf8')).toContain('received signal; shutting down');
@@ -169,18 +164,13 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     expect(await get(id, 'page')).toBe('page\npage\n');
     expect(await fromPage(`${clientUrl}/v3/kv/range`, { method: 'POST', body: PUT })).toBe('unreadable');
     expect(await rebound(clientPort, '/v3/kv/range', PUT)).toBe(421);
-    expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
   });
 });
 
-it('nodes in a deep folder have a socket on Linux, but not on macOS', async () => {
+it('nodes in a deep folder listen only at their sockets, too', async () => {
   const etcd = firstEtcd();
   const fixture = await forTest(LocalFixture.make(etcd, 'deep'.repeat(30)));
   const clusters = await fixture.open();
   const id = await startedCluster(clusters, plan(2));
-  expect(listeningPorts(pidOf(nodeOf(clusters, id, 'n1')))).toHaveLength(1);
-  expect(peerSocket.takesPeerSocket(clusterOf(clusters, id).folder, 'darwin')).toBe(false);
-  expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
-  await clusters.stop(id);
-  expect(nodeOf(clusters, id, 'n1').openToPages).toBeNull();
+  expect(listeningPorts(pidOf(nodeOf(clusters, id, 'n1')))).toEqual([]);
 });

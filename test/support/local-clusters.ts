@@ -18,7 +18,9 @@ import type { ProcessEntry } from '../../src-main/local/process/process-entry';
 import { systemProcesses } from '../../src-main/local/process/system-processes';
 import { type EtcdFolder, firstEtcd } from './etcd/etcd';
 import { cleanEnv } from './etcd/clean-env';
+import { launcher } from './launcher';
 import { moveFirstPort } from './ports';
+import { relaysIn } from './test-relay';
 import { until } from './until';
 
 const run = promisify(execFile);
@@ -52,7 +54,7 @@ export class LocalFixture {
       toolchain: { resolve: (path) => this.#resolve(path ?? binary) },
       users: this.users,
       refreshMs: () => 1000,
-      linkThread: null,
+      launcher,
       commands: new CommandLog(),
       log: silentLog,
     });
@@ -66,7 +68,7 @@ export class LocalFixture {
     return Promise.resolve({ path, version: this.versions.get(path) ?? this.etcd.version });
   }
 
-  /** Living processes of any program that name a folder of this fixture. */
+  /** Living processes of any program that name a data folder of this fixture. For the relays, see `relaysIn`. */
   async processes(): Promise<readonly ProcessEntry[]> {
     const all = await systemProcesses().list();
     return all.filter(
@@ -85,6 +87,7 @@ export class LocalFixture {
     const left = await this.processes();
     for (const { pid } of left) process.kill(pid, 'SIGKILL');
     await until('the last processes are gone', async () => (await this.processes()).length === 0);
+    await until('the relays have ended with their nodes', () => relaysIn(this.folder).length === 0);
     await rm(this.folder, { recursive: true, force: true });
     if (left.length > 0) throw new Error(`Processes were left: ${left.map(({ pid }) => pid).join(', ')}`);
   }

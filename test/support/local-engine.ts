@@ -1,6 +1,7 @@
 import { silentLog } from '../../src-main/base/log';
 import { LiveValue } from '../../src-main/base/live';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
+import { launcher } from './launcher';
 import { type LocalTask, localTasks } from './local-tasks';
 import { until } from './until';
 import { LocalClusters } from '../../src-main/local/local-clusters';
@@ -21,7 +22,7 @@ async function main([
     toolchain: { resolve: (path) => Promise.resolve({ path: path ?? binary, version }) },
     users: new LiveValue(new Map()),
     refreshMs: () => 1000,
-    linkThread: null,
+    launcher,
     commands: new CommandLog(),
     log: silentLog,
   });

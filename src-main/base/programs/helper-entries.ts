@@ -1,7 +1,6 @@
 /** The source of each helper that the `Launcher` starts. Each is built into one file, so that it does not load the engine. */
 export const HELPER_ENTRIES = {
   'isolated-worker': 'src-main/base/programs/isolated-worker-process.ts',
-  links: 'src-main/local/links/thread.ts',
   lookup: 'src-main/etcd/client/dials/lookup-process.ts',
   playground: 'src-main/patterns/client/process.ts',
   relay: 'src-main/local/relay/main.ts',

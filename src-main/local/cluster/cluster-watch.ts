@@ -12,7 +12,7 @@ import { MemberObserver } from '../../members/observer';
 import type { ObservedEndpoint } from '../../members/row';
 import { folderHolder } from '../process/folder-holder';
 import { LoggedLeader } from './logged-leader';
-import { cutLargeLog, runBegin } from '../node/log-file';
+import { runBegin } from '../node/log-file';
 import { nodeOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import { clientUrl } from '../process/plan';
@@ -30,7 +30,7 @@ export interface ClusterWatchOptions {
   readonly refreshMs: () => number;
   readonly table: ProcessTable;
   readonly log: Log;
-  /** Why the other nodes do not reach one; null when they do. */
+  /** Why the relay does not have a node's ports; null when it has them. */
   readonly shutOut: (node: LocalNode) => FailureValue | null;
   /** Called shortly after the logs tell of an election. */
   readonly changed: () => void;
@@ -95,7 +95,6 @@ export class ClusterWatch implements Disposable {
     this.#logs.set(name, log);
     const writer = () => this.#nodes.find((node) => node.name === name);
     this.#store.add(log.onRecord((line) => this.#logged(writer(), line)));
-    this.#store.add(log.onChange(() => writer()?.lives && cutLargeLog(logFile)));
     return log;
   }
 

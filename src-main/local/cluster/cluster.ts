@@ -98,16 +98,22 @@ export class LocalCluster implements Disposable {
       },
     });
     this.#nodes = record.nodes.map((node) => this.#make(node));
-    const { links, log } = around;
-    this.links = new ClusterLinks(links, {
-      id: this.id,
-      expectChange: () => this.watch.observer.expectChange(),
-      nodes: this.nodes,
-      changed: () => this.#publish(),
-      log,
-    });
+    const { folder, launcher, log } = around;
+    this.links = new ClusterLinks(
+      {
+        nodes: this.nodes,
+        record: () => this.#record,
+        setFaults: (faults) => {
+          this.watch.observer.expectChange();
+          this.#record = { ...this.#record, faults };
+          this.#publish();
+          void this.#saver.keepSaved();
+        },
+      },
+      { folder, launcher, log },
+    );
     this.membership = new Membership({
-      folder: around.folder,
+      folder,
       nodes: this.nodes,
       observer: () => this.watch.observer,
       links: this.links,
@@ -115,7 +121,7 @@ export class LocalCluster implements Disposable {
       drop: (node) => this.#drop(node),
       save: () => this.#saver.save(),
       start: (node) => this.#runner.start([node]),
-      stop: (node) => this.#runner.stopOne(node).then(() => this.links.close(node)),
+      stop: (node) => this.#runner.stopOne(node),
       forgetAnswers: (node) => this.watch.forgetAnswers([node]),
       refuseLastCopy: (node) => joinedCluster(node, this.nodes),
       refuseUnusableEtcd: () => this.#etcd.usable(),
@@ -141,10 +147,7 @@ export class LocalCluster implements Disposable {
       nodes: this.nodes,
       busy: this.#busy,
       isKept: () => this.isKept,
-      restart: (node) => this.restartNode(node.name),
-      refuseUnusableEtcd: () => this.#etcd.usable(),
-      stop: (nodes) => this.#runner.stop(nodes).catch((error: unknown) => this.#notStopped(error)),
-      launch: (nodes) => this.#runner.launch(nodes, null, { closing: () => false }),
+      stop: () => this.#runner.stop().catch((error: unknown) => this.#notStopped(error)),
     });
     this.watch = new ClusterWatch(this.nodes, {
       ...around,
@@ -187,7 +190,8 @@ export class LocalCluster implements Disposable {
 
   /** Whether its nodes outlive the app. They do not if it is stopping, or if its folder is gone, because the next app would not find them. */
   get isKept(): boolean {
-    return this.#record.keepRunning && this.#busy.cluster !== 'stopping' && !isGone(this.#around.folder);
+    const stays = this.#record.keepRunning || this.#around.leaving();
+    return stays && this.#busy.cluster !== 'stopping' && !isGone(this.#around.folder);
   }
 
   node(name: string): LocalNode {
@@ -206,10 +210,10 @@ export class LocalCluster implements Disposable {
     this.watch.beginBefore(living);
     for (const { node, entry, identity } of living) {
       node.adopt(entry, identity);
-      this.links.adopt(node);
       this.#around.log.info('adopted a node', { cluster: this.id, node: node.name, pid: entry.pid });
     }
     for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
+    void this.links.update();
     eraseLeftovers(
       this.#around.folder,
       this.nodes.map(({ dataFolder }) => dataFolder),
@@ -255,7 +259,6 @@ export class LocalCluster implements Disposable {
     await this.#busy.stopCluster(tellNextApp, async () => {
       await this.membership.prepareUpdate();
       await this.#runner.stop();
-      await Promise.all(this.nodes.map((node) => this.links.close(node)));
     });
   }
 
@@ -359,16 +362,6 @@ export class LocalCluster implements Disposable {
     });
   }
 
-  /**
-   * Sets whether the nodes keep running when the app closes, and so whether their links go through it. For that they restart,
-   * one after the other, as long as all of them serve; the rest follows at its next start. Throws as `restartNode`.
-   */
-  async setKeepRunning(keepRunning: boolean): Promise<void> {
-    await this.change({ keepRunning, drill: undefined });
-    await this.links.heal(null);
-    await this.#keepRunning.relink();
-  }
-
   /** Called when the app closes; see `KeepRunning`. */
   async close(): Promise<void> {
     try {
@@ -384,8 +377,8 @@ export class LocalCluster implements Disposable {
     return this.watch.disposed;
   }
 
-  dispose(): Promise<void> {
-    return this.watch.dispose();
+  async dispose(): Promise<void> {
+    await Promise.all([this.watch.dispose(), this.links.dispose()]);
   }
 
   #make(record: NodeRecord): LocalNode {
@@ -394,7 +387,7 @@ export class LocalCluster implements Disposable {
     const events = {
       changed: () => this.#nodeChanged(),
       recordChanged: () => void this.#saver.keepSaved(),
-      ended: () => this.#nodeEnded(record.name),
+      ended: () => this.#nodeEnded(),
     };
     return new LocalNode(record, { clusterFolder, electionMs, table, events });
   }
@@ -439,12 +432,12 @@ export class LocalCluster implements Disposable {
   }
 
   #nodeChanged(): void {
+    void this.links.update();
     this.watch.nodesChanged();
     this.#publish();
   }
 
-  #nodeEnded(name: string): void {
-    this.links.closeSoon(this.node(name));
+  #nodeEnded(): void {
     this.#etcd.lookAtData();
     void this.#saver.keepSaved();
   }
@@ -458,7 +451,6 @@ export class LocalCluster implements Disposable {
       written: this.#etcd.written,
       nodes: this.nodes.map((node) => node.snapshot(isBusy(node), this.recovery.isUnfinished)),
       busy: this.#busy.cluster,
-      faults: [...this.links.faults],
       runningSince: this.watch.runningSince.toISOString(),
       recoveryUndone: this.#record.recoveryUndone ?? false,
     });

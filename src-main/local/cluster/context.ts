@@ -1,6 +1,6 @@
 import type { Log } from '../../base/log';
 import type { EtcdctlCommand } from '../../base/etcdctl/recorder';
-import type { Links } from '../links/links';
+import type { Launcher } from '../../base/programs/launcher';
 import type { ProcessTable } from '../process/process-table';
 import type { ClusterRecord } from '../record/record';
 
@@ -18,9 +18,11 @@ export interface ClusterContext {
    */
   readonly inUse: () => ReadonlyMap<number, string>;
   readonly closing: () => boolean;
+  /** Whether the app closes and leaves every cluster running, for another engine to adopt. */
+  readonly leaving: () => boolean;
   /** Called with the etcdctl command for what was done to the members. */
   readonly did: (command: EtcdctlCommand) => void;
-  readonly links: Links;
+  readonly launcher: Launcher;
   readonly table: ProcessTable;
   readonly refreshMs: () => number;
   readonly log: Log;

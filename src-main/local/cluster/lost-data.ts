@@ -34,15 +34,6 @@ export async function joinedCluster(node: LocalNode, all: readonly LocalNode[]):
   return null;
 }
 
-/** The nodes that could start again if they ended now. Any other node may still hold the last copy of its data. */
-export async function restartable(
-  nodes: readonly LocalNode[],
-  all: readonly LocalNode[],
-): Promise<readonly LocalNode[]> {
-  const joined = await Promise.allSettled(nodes.map((node) => joinedCluster(node, all)));
-  return nodes.filter((_, index) => joined[index]?.status === 'fulfilled');
-}
-
 /** A member that does not answer lists nobody. */
 async function listOf(node: LocalNode): Promise<readonly NamedMember[]> {
   const channel = new EtcdChannel(clientUrl(node.record), { deadlineMs: LIST_MS });

@@ -41,7 +41,7 @@ function isRecorded({ entry: { command }, identity }: OwnProcess, { nodes }: Clu
   const node = nodes.find(({ name }) => name === identity.name);
   return (
     node !== undefined &&
-    hasArgument(command, `--listen-client-urls=${clientUrl(node)}`) &&
+    hasArgument(command, `--advertise-client-urls=${clientUrl(node)}`) &&
     hasArgument(command, `--initial-advertise-peer-urls=${peerUrl(node)}`)
   );
 }

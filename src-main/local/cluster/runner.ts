@@ -67,7 +67,7 @@ export class Runner {
     await etcd.find();
     await refuseHeldData(nodes, this.#around.table);
     if (first.lives) return;
-    await links.close(first);
+    await links.update();
     const taken = await portTaken(first, this.#around.inUse());
     if (!taken) return;
     first.fail(taken);
@@ -81,11 +81,11 @@ export class Runner {
     if (failure) throw failure;
   }
 
-  /** Starts nodes whose etcd is already checked, and returns the failures. See `startNodes` for the options. */
+  /** Starts nodes whose etcd is already checked, and returns the failures. See `startNodes` for `alone`. */
   async launch(
     nodes: readonly LocalNode[],
     reserved: ReadonlyMap<number, string> | null,
-    { closing = () => this.#around.closing() && !this.#cluster.keepRunning.isFinishing, alone = false } = {},
+    { alone = false } = {},
   ): Promise<Failure[]> {
     const { nodes: all, record, note, saver, watch, links, membership, keepRunning } = this.#cluster;
     if (!all.some((node) => node.lives)) watch.begin(new Date());
@@ -93,24 +93,25 @@ export class Runner {
     note({ recoveryUndone: undefined });
     try {
       // The port of a node that has ended just now may still be ours.
-      await Promise.all(nodes.map((node) => links.close(node)));
+      await links.update();
       return await startNodes(nodes, {
         all,
         record,
         save: () => saver.save(),
         join: (node) => membership.join(node),
-        lead: (node) => (keepRunning.hasDirectLinks ? Promise.resolve(null) : links.lead(node)),
+        open: (node) => links.open(node),
         table: this.#around.table,
-        closing,
+        closing: () => this.#around.closing() && !keepRunning.isFinishing,
         reserved,
         alone,
       });
     } finally {
       if (nodes.some((node) => !node.lives)) void saver.keepSaved();
+      await links.launched(nodes);
     }
   }
 
-  /** Stops the nodes, and gives the leader `handOverMs` to hand over. Throws NODE_NOT_ENDED. */
+  /** Stops the nodes, and gives the leader `handOverMs` to hand over. Their ports are then free. Throws NODE_NOT_ENDED. */
   async stop(nodes = this.#cluster.nodes, handOverMs = 0): Promise<void> {
     const { saver, watch } = this.#cluster;
     for (const node of nodes) node.noteStopping(true);
@@ -121,6 +122,7 @@ export class Runner {
       watch.observer.expectChange();
       await node.stop(node.name === leader ? handOverMs : 0);
     });
+    await this.#cluster.links.update();
   }
 
   /** A leader gets the time to hand over to the nodes that go on. Killed earlier, it would leave them waiting for a timeout. */
@@ -133,10 +135,11 @@ export class Runner {
     await this.stop([node], handOverMs);
   }
 
-  /** Sends SIGKILL, unless the node has already ended. */
+  /** Sends SIGKILL, unless the node has already ended. Its ports then refuse connections. */
   async kill(node: LocalNode): Promise<void> {
     if (!node.lives) return;
     this.#cluster.watch.observer.expectChange();
     await node.kill(new Date().toISOString());
+    await this.#cluster.links.update();
   }
 }

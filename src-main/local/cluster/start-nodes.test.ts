@@ -58,7 +58,7 @@ function start(nodes: readonly LocalNode[], save = () => Promise.resolve()): Pro
     }),
     save,
     join: () => Promise.resolve(),
-    lead: () => Promise.resolve(null),
+    open: () => Promise.resolve({ client: 'unix://client:1', peer: 'unix://peer:1' }),
     table: broken,
     closing: () => false,
     reserved: null,

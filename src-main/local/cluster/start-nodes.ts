@@ -7,9 +7,9 @@ import type { LocalNode } from '../node/node';
 import { isNew } from '../node/without-data';
 import { erase } from '../data/folders';
 import { CERTIFICATE_FOLDER } from '../process/peer-tls';
-import { type NodeStart, nodeArguments, nodeEnvironment } from '../process/plan';
+import { hasPeerTls, type Listening, type NodeStart, nodeArguments, nodeEnvironment } from '../process/plan';
 import type { ProcessTable } from '../process/process-table';
-import type { ClusterRecord, ListensAt } from '../record/record';
+import type { ClusterRecord } from '../record/record';
 import { databaseOf, minorIn } from '../data/stored-versions';
 import { eraseBlankLog, missingData } from '../data/missing-data';
 import { refuseDataOfOthers, refuseMixedData, refuseTwin } from './foreign-data';
@@ -27,8 +27,8 @@ export interface StartOptions {
   readonly table: ProcessTable;
   /** Makes the running members take in a node that is to join them. */
   readonly join: (node: LocalNode) => Promise<void>;
-  /** Leads the links of a node through the app; returns where it is to listen, null for links without the app. */
-  readonly lead: (node: LocalNode) => Promise<ListensAt | null>;
+  /** Makes the relay hold the ports of a node; returns where the node is to listen. */
+  readonly open: (node: LocalNode) => Promise<Listening>;
   /** Whether they go on without all other members, for which etcd forgets those: `--force-new-cluster`. */
   readonly alone?: boolean;
   /** Whether the app is closing; nothing is started then. */
@@ -40,6 +40,7 @@ export interface StartOptions {
 interface Ready {
   readonly node: LocalNode;
   readonly log: OpenLog;
+  readonly listening: Listening;
   /** See `joinedCluster`. */
   readonly joins: string | null;
 }
@@ -70,10 +71,10 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
         }
         const joins = await joinedCluster(node, options.all);
         await eraseBlankLog(node.dataFolder);
-        const listensAt = await options.lead(node);
+        const listening = await options.open(node);
         // etcd makes a new certificate only when there is none, and cannot start with one that a kill left half written.
-        if (typeof listensAt === 'number') await erase(join(node.dataFolder, CERTIFICATE_FOLDER));
-        ready.push({ node, log: node.prepare(listensAt), joins });
+        if (hasPeerTls(listening)) await erase(join(node.dataFolder, CERTIFICATE_FOLDER));
+        ready.push({ node, log: node.prepare(), listening, joins });
       } catch (error) {
         fail(node, error);
       }
@@ -92,8 +93,8 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
   }
   const record = options.record();
   // Each call starts its process before it returns its promise; nothing is awaited in between.
-  const launched = ready.map(({ node, log, joins }) =>
-    node.launch(launchOf(record, node, { joins, alone: options.alone ?? false }), log),
+  const launched = ready.map(({ node, log, listening, joins }) =>
+    node.launch(launchOf(record, node, { listening, joins, alone: options.alone ?? false }), log),
   );
   const ends = await Promise.allSettled(launched);
   for (const [index, end] of ends.entries()) {
@@ -134,13 +135,18 @@ function noteUntoldMove({ record, dataFolder, notes }: LocalNode): void {
   if (given !== record.peerPort) notes.change({ movedFrom: record.movedFrom ?? given });
 }
 
-function launchOf(record: ClusterRecord, node: LocalNode, start: Pick<NodeStart, 'joins' | 'alone'>) {
+function launchOf(
+  record: ClusterRecord,
+  node: LocalNode,
+  start: Pick<NodeStart, 'listening' | 'joins' | 'alone'>,
+) {
   const { path, executable, version } = record.etcd;
   const { dataFolder } = node;
   const snapshots = needsSnapshot(minorIn(databaseOf(dataFolder)) ?? record.dataVersion ?? null, version);
   return {
     identity: { name: node.name, dataFolder, path, executable, runs: null },
     version,
+    listening: start.listening,
     arguments: nodeArguments(record, node.record, { dataFolder, snapshots, ...start }),
     environment: nodeEnvironment(process.env, version),
   };

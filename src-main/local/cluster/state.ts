@@ -5,7 +5,7 @@ import type { ClusterRecord } from '../record/record';
 /** What is known of a cluster besides its record. `written`: see `writtenBy`. */
 interface Known extends Pick<
   Cluster,
-  'folder' | 'isFolderGone' | 'nodes' | 'busy' | 'faults' | 'runningSince' | 'recoveryUndone'
+  'folder' | 'isFolderGone' | 'nodes' | 'busy' | 'runningSince' | 'recoveryUndone'
 > {
   readonly written: string | null;
 }
@@ -27,6 +27,8 @@ export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cl
     etcdBefore: canGoBack ? { version: before.etcd.version, path: before.etcd.path } : null,
     tuning,
     keepRunning,
+    isShared: record.isShared ?? false,
+    faults: record.faults ?? [],
     leftByDrill: drill?.isOver ? drill.title : undefined,
     ...known,
   };

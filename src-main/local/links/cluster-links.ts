@@ -1,158 +1,147 @@
 import { randomUUID } from 'node:crypto';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { LastingFault, LinkFault } from '@shared/contract/links';
-import { errorText, Failure } from '../../base/failure';
-import type { Log } from '../../base/log';
+import { Failure } from '../../base/failure';
+import type { Disposable } from '../../base/lifecycle';
+import { makeNodeFolder } from '../data/folders';
 import type { LocalNode } from '../node/node';
-import { peerSocket, takesPeerSocket } from '../process/peer-socket';
-import type { ListensAt } from '../record/record';
+import { chooseListening } from '../process/listening';
+import type { Listening } from '../process/plan';
+import type { ClusterRecord } from '../record/record';
+import type { RelayPlan } from '../relay/protocol';
 import { rulesOf, withoutNode } from './faults';
-import type { Links } from './links';
-import type { ListenAddress } from './protocol';
+import { nodePlan } from './node-plan';
+import { RelayKeeper, type RelayOptions } from './relay-keeper';
 
+/** What it needs of its cluster. */
 interface Linked {
-  readonly id: string;
   readonly nodes: readonly LocalNode[];
-  /** Called before the faults change, which may cause an election. */
-  readonly expectChange: () => void;
-  /** Called when the faults have changed. */
-  readonly changed: () => void;
-  readonly log: Log;
+  readonly record: () => Pick<ClusterRecord, 'isShared' | 'faults'>;
+  /** Shows and saves the faults. */
+  readonly setFaults: (faults: LastingFault[]) => void;
 }
 
-/**
- * The links between the nodes of one cluster, and their faults. A node that has listened for the others at its peer port
- * since its start has direct links, which cannot be disturbed.
- */
-export class ClusterLinks {
-  readonly #links: Links;
+/** The ports of a cluster's nodes, and the faults on the links between them. The cluster's relay carries out both. */
+export class ClusterLinks implements Disposable {
   readonly #cluster: Linked;
-  /** The peer ports that this cluster has opened. Another cluster may have the same ports, and its links must stay. */
-  readonly #ports = new Set<number>();
-  #faults: readonly LastingFault[] = [];
+  readonly #relay: RelayKeeper;
+  /** The nodes that are about to start, and where they will listen. */
+  readonly #starting = new Map<LocalNode, Listening>();
 
-  constructor(links: Links, cluster: Linked) {
-    this.#links = links;
+  constructor(cluster: Linked, options: RelayOptions) {
     this.#cluster = cluster;
+    this.#relay = new RelayKeeper(() => this.#plan(), options);
   }
 
   get faults(): readonly LastingFault[] {
-    return this.#faults;
+    return this.#cluster.record().faults ?? [];
   }
 
   /**
-   * Routes the links of a node that is about to start through the proxy, and returns where its etcd is to listen. That
-   * is a socket where possible, and otherwise a port with TLS. Does not wait until they are open, since etcd tries
-   * again. Throws NO_FREE_PORTS.
+   * Opens the ports of a node that is about to start, and returns where its etcd is to listen. Call `launched` afterwards, also
+   * when the start failed. Throws NO_FREE_PORTS, RELAY_FAILED, and as `makeNodeFolder`.
    */
-  async lead(node: LocalNode): Promise<ListensAt> {
-    const listensAt = takesPeerSocket(node.folder) ? 'socket' : await this.#links.choosePort();
-    // Rules are keyed by port, and this node may be new or have changed its ports.
-    await this.#rule();
-    this.#open(node, placeOf(node, listensAt, true));
-    return listensAt;
+  async open(node: LocalNode): Promise<Listening> {
+    // If the folder is gone or closed, this says so better than the relay's exit code.
+    makeNodeFolder(node.folder);
+    const listening = await chooseListening(node.record);
+    this.#starting.set(node, listening);
+    await this.#relay.update();
+    const detail = this.#relay.problem;
+    if (detail !== null) throw new Failure('RELAY_FAILED', { node: node.name, detail });
+    return listening;
   }
 
-  /** Reopens the links of a node that an earlier run of the app started. They have been down since that run ended. */
-  adopt(node: LocalNode): void {
-    const { listensAt, hasPeerTls = false } = node.record;
-    if (listensAt !== undefined) this.#open(node, placeOf(node, listensAt, hasPeerTls));
+  /** Closes the ports of those of these nodes that got no process. */
+  launched(nodes: readonly LocalNode[]): Promise<void> {
+    for (const node of nodes) this.#starting.delete(node);
+    return this.update();
   }
 
-  /** The failure of a node that runs while another program has its peer port; null when it has none. A single node needs no port. */
-  failureOf({ name, record: { peerPort } }: LocalNode): FailureValue | null {
-    const pid = this.#links.taken.get(peerPort);
-    if (pid === undefined || this.#cluster.nodes.length === 1) return null;
-    return new Failure('NODE_PORT_TAKEN', { node: name, port: peerPort, by: null, pid }).value;
+  /** Resolves when only the nodes that live have their ports. Without any, all faults are over. Never fails. */
+  update(): Promise<void> {
+    if (this.faults.length > 0 && !this.#cluster.nodes.some(({ lives }) => lives))
+      this.#cluster.setFaults([]);
+    return this.#relay.update();
   }
 
-  /** Closes the links of a node that has ended, so that its port is free. Without any node, all faults are over. */
-  async close(node: LocalNode): Promise<void> {
-    // Read now, because the node may get another port meanwhile.
-    const { peerPort } = node.record;
-    if (!this.#cluster.nodes.some(({ lives }) => lives)) await this.heal(null);
-    await (this.#ports.delete(peerPort) ? this.#links.close(peerPort) : this.#links.closed(peerPort));
+  /** The failure of a node that runs while another program has one of its ports; else null. A single node needs no peer port. */
+  failureOf({ name, record: { clientPort, peerPort } }: LocalNode): FailureValue | null {
+    const { taken } = this.#relay;
+    const needed = this.#cluster.nodes.length === 1 ? [clientPort] : [clientPort, peerPort];
+    const port = needed.find((each) => taken.has(each));
+    if (port === undefined) return null;
+    return new Failure('NODE_PORT_TAKEN', { node: name, port, by: null, pid: taken.get(port) ?? null }).value;
   }
 
-  closeSoon(node: LocalNode): void {
-    this.#inBackground(this.close(node));
-  }
-
-  /** Adds a fault to those that last; returns its ID. Throws NOT_FOUND, LINKS_DIRECT. */
+  /** Adds a fault to those that last; returns its ID. Throws NOT_FOUND, NODE_UNPROTECTED. */
   async disturb(fault: LinkFault): Promise<string> {
-    this.#led(namesIn(fault));
+    this.#relayed(namesIn(fault));
     const added = { id: randomUUID(), at: new Date().toISOString(), fault };
-    await this.#set([...this.#faults, added]);
+    await this.#set([...this.faults, added]);
     return added.id;
   }
 
   /** Ends one fault, or all (null). One that is over already is no error. */
   async heal(id: string | null): Promise<void> {
-    const left = id === null ? [] : this.#faults.filter((each) => each.id !== id);
-    if (left.length !== this.#faults.length) await this.#set(left);
+    const left = id === null ? [] : this.faults.filter((each) => each.id !== id);
+    if (left.length !== this.faults.length) await this.#set(left);
   }
 
   /** Takes a node that was removed out of all faults: the next new node gets its name and its ports. */
   forget({ name }: LocalNode): Promise<void> {
     return this.#set(
-      this.#faults.flatMap((lasting) => {
+      this.faults.flatMap((lasting) => {
         const fault = withoutNode(lasting.fault, name);
         return fault ? [{ ...lasting, fault }] : [];
       }),
     );
   }
 
-  /** Closes the connections between two nodes once; etcd connects again. Throws NOT_FOUND, LINKS_DIRECT. */
+  /** Closes the connections between two nodes once; etcd connects again. Throws NOT_FOUND, NODE_UNPROTECTED. */
   async drop(one: string, other: string): Promise<void> {
-    const [from, to] = this.#led([one, other]);
-    if (from && to) await this.#links.drop(from.record.peerPort, to.record.peerPort);
+    const [from, to] = this.#relayed([one, other]);
+    if (from && to) await this.#relay.update([from.record.peerPort, to.record.peerPort]);
   }
 
-  #open(node: LocalNode, place: ListenAddress): void {
-    const { peerPort } = node.record;
-    this.#ports.add(peerPort);
-    void this.#links.open(peerPort, place);
+  /** The relay stays for as long as a node lives. */
+  dispose(): Promise<void> {
+    return this.#relay.dispose();
   }
 
-  /** The nodes with these names, when all links can be disturbed. Throws NOT_FOUND, LINKS_DIRECT. */
-  #led(names: readonly string[]): readonly LocalNode[] {
+  /** The nodes with these names, when all links go through the relay. Throws NOT_FOUND, NODE_UNPROTECTED. */
+  #relayed(names: readonly string[]): readonly LocalNode[] {
     const named = names.map((name) => {
       const node = this.#cluster.nodes.find((each) => each.name === name);
       if (!node) throw new Failure('NOT_FOUND', { what: 'node', name });
       return node;
     });
-    const direct = this.#cluster.nodes.find(({ lives, record }) => lives && record.listensAt === undefined);
-    if (direct) throw new Failure('LINKS_DIRECT', { node: direct.name });
+    const older = this.#cluster.nodes.find(({ isUnprotected }) => isUnprotected);
+    if (older) throw new Failure('NODE_UNPROTECTED', { node: older.name });
     return named;
   }
 
-  async #set(faults: readonly LastingFault[]): Promise<void> {
-    this.#cluster.expectChange();
-    this.#faults = faults;
+  #set(faults: LastingFault[]): Promise<void> {
     // The timeline dates a heal by this call, so it comes before the links change.
-    this.#cluster.changed();
-    await this.#rule();
+    this.#cluster.setFaults(faults);
+    return this.#relay.update();
   }
 
-  #rule(): Promise<void> {
-    const nodes = this.#cluster.nodes.map(({ name, record: { peerPort } }) => ({ name, peerPort }));
-    const faults = this.#faults.map(({ fault }) => fault);
-    return this.#links.rule(this.#cluster.id, rulesOf(faults, nodes));
-  }
-
-  #inBackground(work: Promise<void>): void {
-    work.catch((error: unknown) => {
-      this.#cluster.log.error('the links of a node were not led', {
-        cluster: this.#cluster.id,
-        reason: errorText(error),
-      });
+  #plan(): RelayPlan {
+    const { nodes, record } = this.#cluster;
+    const planned = nodes.flatMap((node) => {
+      const listening = node.listening ?? this.#starting.get(node);
+      return listening ? nodePlan(node, listening) : [];
     });
+    return {
+      nodes: planned.filter(({ ports }) => ports.length > 0),
+      rules: rulesOf(
+        this.faults.map(({ fault }) => fault),
+        nodes.map((node) => node.record),
+      ),
+      isShared: record().isShared ?? false,
+    };
   }
-}
-
-function placeOf({ folder }: LocalNode, listensAt: ListensAt, hasTls: boolean): ListenAddress {
-  if (listensAt === 'socket') return peerSocket(folder);
-  return hasTls ? { tlsPort: listensAt } : listensAt;
 }
 
 function namesIn(fault: LinkFault): readonly string[] {

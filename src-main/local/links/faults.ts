@@ -1,6 +1,6 @@
 import type { LinkFault, LinkTrouble } from '@shared/contract/links';
 import { troubleOf } from '@shared/contract/links';
-import type { LinkRule, RuledLink } from './protocol';
+import type { LinkRule, RuledLink } from '../relay/protocol';
 
 /** A node's name, which faults use, and its peer port, which links use. */
 export interface LinkedNode {

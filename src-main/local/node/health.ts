@@ -10,7 +10,7 @@ export interface Health {
   readonly since: string;
   /** Why it is unhealthy; null when it is not. */
   readonly reason: Reason | null;
-  /** What came of asking it, where it does not answer, or who has its peer port; null else. */
+  /** What came of asking it, where it does not answer, or who has its port; null else. */
   readonly failure: FailureValue | null;
 }
 
@@ -20,7 +20,7 @@ export interface Seen {
   readonly lacksLeader: boolean;
   /** Whether its data folder was deleted or replaced under it. */
   readonly dataGone: boolean;
-  /** Why the other nodes do not reach it; null when they do. */
+  /** Why the relay does not have its ports; null when it has them. */
   readonly shutOut: FailureValue | null;
   readonly now: Date;
   /** Whether a node that does not serve yet still has time to start. */
@@ -44,7 +44,7 @@ export function nextHealth(health: Health, seen: Seen): Health {
 /** Null when the member serves: it has its data, answers, is a member, knows and follows a leader, and shows no alarm. */
 function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | null {
   if (dataGone) return { trouble: 'data-gone', detail: '' };
-  if (shutOut) return { trouble: 'peer-port-taken', detail: '' };
+  if (shutOut) return { trouble: 'relay-port-taken', detail: '' };
   if (row && keepsStatus(row)) {
     if (lacksLeader) return { trouble: 'no-leader', detail: '' };
     return row.hidden?.alarm ? { trouble: `alarm-${row.hidden.alarm}`, detail: '' } : null;

@@ -1,15 +1,13 @@
-import { closeSync, fstatSync, readSync, statSync, truncateSync, writeFileSync } from 'node:fs';
-import { assertFolderIsOurs } from '../../base/files/own-folder';
+import { closeSync, fstatSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { openRegularSync } from '../../base/files/regular-file';
 import { PRIVATE_FILE } from '../../base/files/modes';
+import { withFile } from '../../base/files/with-file';
 import { fileFailure } from '../../base/files/file-failure';
 import { renamePathSync } from '../../base/files/rename';
 import { parseLogLine } from '../../logs/record';
 
 /** A log larger than this is rotated before the next run; one old file is kept. Bytes. */
 const ROTATE_BYTES = 16 * 1024 * 1024;
-/** A log larger than this is cut while its node runs: any web page can make etcd log a megabyte a request. Bytes. */
-const CUT_BYTES = 4 * ROTATE_BYTES;
 /** How much of the end of a run's log is searched for a reason; a Go panic with many goroutines is about 30 KiB. */
 const TAIL_BYTES = 64 * 1024;
 /** How much of its beginning is searched for a time. */
@@ -76,25 +74,6 @@ export function runBegin(file: string, offset: number): string | null {
   }
 }
 
-/**
- * Empties a log that has grown too large during a run, and keeps its end in `<file>.1`. Renaming would not help, because the process
- * keeps the file open. Lines that it writes meanwhile are lost. Never fails.
- */
-export function cutLargeLog(file: string): void {
-  try {
-    const { size } = statSync(file);
-    if (size <= CUT_BYTES) return;
-    assertFolderIsOurs(file);
-    const end = Buffer.alloc(ROTATE_BYTES);
-    withFile(file, 'read', (descriptor) => readSync(descriptor, end, 0, end.length, size - end.length));
-    // Before the copy, which a full disk would refuse.
-    truncateSync(file);
-    withFile(`${file}.1`, 'replace', (descriptor) => writeFileSync(descriptor, end));
-  } catch {
-    // The next line of the log tries again.
-  }
-}
-
 /** An offset in the middle of a line predates a cut of the log. What follows it may be the text of a web page. */
 function beginOfRun(descriptor: number, offset: number): number {
   return beginsLine(descriptor, offset) ? offset : 0;
@@ -113,15 +92,6 @@ function finishLastLine(file: string): void {
     withFile(file, 'append', (descriptor) => writeFileSync(descriptor, '\n'));
   } catch {
     // There is no log yet, or it cannot be written, which the start reports.
-  }
-}
-
-function withFile<T>(file: string, use: 'read' | 'append' | 'replace', work: (descriptor: number) => T): T {
-  const descriptor = openRegularSync(file, use, PRIVATE_FILE);
-  try {
-    return work(descriptor);
-  } finally {
-    closeSync(descriptor);
   }
 }
 

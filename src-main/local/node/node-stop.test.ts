@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { defaultTuning } from '@shared/contract/local';
 import { silentLog } from '../../base/log';
-import { Links } from '../links/links';
+import { Launcher } from '../../base/programs/launcher';
 import { LocalCluster } from '../cluster/cluster';
 import type { ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
@@ -75,7 +75,8 @@ function clusterWith(
       inUse: () => new Map(),
       did: () => undefined,
       closing: () => false,
-      links: new Links({ thread: null, log: silentLog }),
+      leaving: () => false,
+      launcher: new Launcher(folder),
       table,
       refreshMs: () => 60_000,
       log: silentLog,

@@ -12,17 +12,19 @@ import { NodeNotes } from './node-notes';
 import { endProcess } from '../process/end-process';
 import type { ProcessEnd } from '../process/node-process';
 import { NodeProcess } from '../process/node-process';
-import { clientUrl } from '../process/plan';
+import { isProtected, listeningOf } from '../process/listening';
+import { clientUrl, type Listening } from '../process/plan';
 import { spawnFailure } from '../process/spawn-failure';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
-import type { ListensAt, NodeRecord } from '../record/record';
+import type { NodeRecord } from '../record/record';
 import type { Reason } from './trouble';
 
 /** The settings for a node's start, which may differ each time. */
 export interface Launch {
   readonly identity: NodeIdentity;
   readonly version: string;
+  readonly listening: Listening;
   readonly arguments: readonly string[];
   readonly environment: NodeJS.ProcessEnv;
 }
@@ -52,6 +54,7 @@ export class LocalNode {
   readonly #events: NodeEvents;
   readonly #electionMs: () => number;
   #process: NodeProcess | null = null;
+  #listening: Listening | null = null;
   #health: Health = { kind: 'starting', since: '', reason: null, failure: null };
   /** By the monotonic clock, which nobody sets back. Milliseconds. */
   #startUntil = 0;
@@ -105,9 +108,14 @@ export class LocalNode {
     return joins !== undefined && (awaitsData ?? !hasData);
   }
 
-  /** Whether it runs with links that go through the app. */
-  get isLinked(): boolean {
-    return this.lives && this.record.listensAt !== undefined;
+  /** Where its process listens; null without one. */
+  get listening(): Listening | null {
+    return this.#listening;
+  }
+
+  /** Whether its process is from an earlier release, and listens at ports that the relay should hold. */
+  get isUnprotected(): boolean {
+    return this.#listening !== null && !isProtected(this.#listening);
   }
 
   get process(): NodeProcess | null {
@@ -130,8 +138,7 @@ export class LocalNode {
       folder: this.folder,
       logFile: this.logFile,
       state: isDataGone ? { ...state, isDataGone } : state,
-      openToPages: this.lives && !this.isLinked ? 'direct-links' : null,
-      isLinked: this.isLinked,
+      ...(this.isUnprotected && { isUnprotected: true }),
       joins: this.record.joins ?? null,
       ...(this.awaitsData && { awaitsData: true }),
       ...(this.record.movedFrom !== undefined && { movedFrom: this.record.movedFrom }),
@@ -143,18 +150,13 @@ export class LocalNode {
     };
   }
 
-  /**
-   * Opens the log for a new run. First step of a start, before the record is written. `listensAt`: see the record; null for
-   * its peer port. Throws as `openLog` does.
-   */
-  prepare(listensAt: ListensAt | null): OpenLog {
+  /** Opens the log for a new run. First step of a start, before the record is written. Throws as `openLog` does. */
+  prepare(): OpenLog {
     makeNodeFolder(this.folder);
     const log = openLog(this.logFile);
     this.notes.change({
       fate: { kind: 'running' },
       logOffset: log.offset,
-      listensAt: listensAt ?? undefined,
-      hasPeerTls: typeof listensAt === 'number' || undefined,
       runs: undefined,
       restarting: undefined,
       pausedSince: undefined,
@@ -175,7 +177,7 @@ export class LocalNode {
       const started = NodeProcess.spawn(plan, this.#table);
       if (!(started instanceof NodeProcess))
         throw spawnFailure(await started, launch.identity.path, launch.version);
-      this.#begin(started);
+      this.#begin(started, launch.listening);
     } finally {
       closeLog(log);
     }
@@ -190,7 +192,7 @@ export class LocalNode {
     const wasStopping = this.isStopping;
     this.notes.change({ fate: { kind: 'running' } });
     const process = NodeProcess.adopt(entry, identity, this.#table, pausedSince);
-    this.#begin(process);
+    this.#begin(process, listeningOf(entry.command));
     // One that does not end is shown as living.
     if (wasStopping) void this.stop().catch(() => undefined);
     else if (fate.kind === 'running' && fate.copying) void this.setPaused(false).catch(() => undefined);
@@ -354,7 +356,8 @@ export class LocalNode {
     }
   }
 
-  #begin(process: NodeProcess): void {
+  #begin(process: NodeProcess, listening: Listening): void {
+    this.#listening = listening;
     this.#process = process;
     this.#intent = { kind: 'none' };
     this.#stoppingSince = null;
@@ -369,6 +372,7 @@ export class LocalNode {
   #processEnded(process: NodeProcess, end: ProcessEnd): void {
     if (this.#process !== process) return;
     this.#process = null;
+    this.#listening = null;
     this.#stoppingSince = null;
     const intent: Intent =
       this.#intent.kind === 'none' && this.record.diskFails ? { kind: 'fail-disk' } : this.#intent;

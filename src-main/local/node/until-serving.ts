@@ -18,15 +18,3 @@ export async function untilServing(
   for (let waited = 0; waited < limitMs && node.lives && !node.serves; waited += LOOK_MS)
     await pause(LOOK_MS);
 }
-
-/**
- * Whether all nodes serve. Nodes that run get time for it, because an election or a healed link leaves them without a
- * leader for a moment. False at once when one is down or paused.
- */
-export async function allServe(nodes: readonly LocalNode[]): Promise<boolean> {
-  for (let waited = 0; waited < SERVES_WITHIN_MS && nodes.every(runs); waited += LOOK_MS) {
-    if (nodes.every(({ serves }) => serves)) return true;
-    await pause(LOOK_MS);
-  }
-  return false;
-}

@@ -1,5 +1,5 @@
 /**
- * A node that cannot have a socket listens for the others at a port, where etcd takes Raft's messages from anybody. A
+ * On Windows, a node listens for the others at a port, where etcd takes Raft's messages from anybody. A
  * self-signed certificate keeps web pages out, because browsers refuse it.
  */
 import { connect, createSecureContext, type SecureContext, type TLSSocket } from 'node:tls';

@@ -28,6 +28,7 @@ function argumentsOf(cluster: ClusterRecord, joins: string | null = null): strin
   return first
     ? nodeArguments(cluster, first, {
         dataFolder: '/data/abcd/n1/data',
+        listening: { client: 'unix://client:1', peer: 'unix://peer:1' },
         joins,
         alone: false,
         snapshots: false,
@@ -40,9 +41,9 @@ describe('the arguments of a node', () => {
     expect(argumentsOf(record())).toEqual([
       '--name=n1',
       '--data-dir=/data/abcd/n1/data',
-      '--listen-client-urls=http://127.0.0.1:2379',
+      '--listen-client-urls=unix://client:1',
       '--advertise-client-urls=http://127.0.0.1:2379',
-      '--listen-peer-urls=http://127.0.0.1:2380',
+      '--listen-peer-urls=unix://peer:1',
       '--initial-advertise-peer-urls=http://127.0.0.1:2380',
       '--initial-cluster=n1=http://127.0.0.1:2380,n2=http://127.0.0.1:2382',
       '--initial-cluster-token=quorate-abcd',

@@ -1,7 +1,6 @@
 import type { ClusterTuning } from '@shared/contract/local';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 import { flagName } from '../record/tuning';
-import { PEER_SOCKET_URL } from './peer-socket';
 import { CERTIFICATE_FLAG } from './peer-tls';
 
 /** No page has this origin: browsers refuse port 1 (Fetch standard, "bad port"). */
@@ -42,15 +41,21 @@ export function portIn(url: string): number | null {
   return digits === undefined ? null : Number(digits);
 }
 
-function listenPeerUrl({ listensAt, hasPeerTls, peerPort }: NodeRecord): string {
-  if (listensAt === 'socket') return PEER_SOCKET_URL;
-  return `${hasPeerTls ? 'https' : 'http'}://127.0.0.1:${listensAt ?? peerPort}`;
+/** The URLs at which a node's etcd itself listens. The relay forwards the node's ports to them. */
+export interface Listening {
+  readonly client: string;
+  readonly peer: string;
+}
+
+export function hasPeerTls({ peer }: Listening): boolean {
+  return peer.startsWith('https:');
 }
 
 /** How a node starts this time. */
 export interface NodeStart {
   /** Absolute: together with `--name` it identifies a living node after a crash of the app. */
   readonly dataFolder: string;
+  readonly listening: Listening;
   /**
    * The members of a running cluster that the node joins, as `--initial-cluster`; null for one that has its data, or that begins
    * together with the others.
@@ -66,16 +71,16 @@ export interface NodeStart {
 export function nodeArguments(
   cluster: ClusterRecord,
   node: NodeRecord,
-  { dataFolder, joins, alone, snapshots }: NodeStart,
+  { dataFolder, listening, joins, alone, snapshots }: NodeStart,
 ): string[] {
   const { tuning } = cluster;
   const snapshotCount = snapshots ? 1 : tuning.snapshotCount;
   return [
     ...identityArguments(node.name, dataFolder),
-    `--listen-client-urls=${clientUrl(node)}`,
+    `--listen-client-urls=${listening.client}`,
     `--advertise-client-urls=${clientUrl(node)}`,
-    `--listen-peer-urls=${listenPeerUrl(node)}`,
-    ...(node.hasPeerTls ? ['--peer-auto-tls'] : []),
+    `--listen-peer-urls=${listening.peer}`,
+    ...(hasPeerTls(listening) ? ['--peer-auto-tls'] : []),
     `--initial-advertise-peer-urls=${peerUrl(node)}`,
     `--initial-cluster=${joins ?? cluster.nodes.map((each) => `${each.name}=${peerUrl(each)}`).join(',')}`,
     clusterArgument(cluster.id),
@@ -90,7 +95,7 @@ export function nodeArguments(
     // JSON is the default only since 3.5, and without an explicit output 3.4 may log to the system's journal.
     '--logger=zap',
     '--log-outputs=stderr',
-    ...tuning.extraFlags.filter((flag) => !node.hasPeerTls || !CERTIFICATE_FLAG.test(flag)),
+    ...tuning.extraFlags.filter((flag) => !hasPeerTls(listening) || !CERTIFICATE_FLAG.test(flag)),
   ];
 }
 

@@ -61,7 +61,17 @@ describe('a record', () => {
     const { version, ...content } = before;
     const read = recordFormat.parse(JSON.stringify(before));
     expect([version, read]).toEqual([1, { kind: 'read', content }]);
-    expect(read.kind === 'read' && JSON.parse(recordFormat.text(read.content))).toEqual(before);
+    expect(read.kind === 'read' && JSON.parse(recordFormat.text(read.content))).toEqual({
+      ...before,
+      version: 2,
+    });
+  });
+
+  it('from before the relay keeps its nodes, and is not shared', async () => {
+    const read = recordFormat.parse(await sample('cluster-v1-linked.json'));
+    const kept = { fate: { kind: 'running' }, logOffset: 7, hasData: true } as const;
+    const two = [node('n1', 2379), node('n2', 2381)].map((each) => ({ ...each, ...kept }));
+    expect(read).toStrictEqual({ kind: 'read', content: { ...record('ab'), nodes: two } });
   });
 
   it('of nine nodes is read, and so is the version of a distribution, and a minor one for the data', () => {

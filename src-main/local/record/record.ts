@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { lastingFault } from '@shared/contract/links';
 import { clusterTuning, MAX_NAME_LENGTH, MAX_NODES } from '@shared/contract/local';
 import { exit, trouble } from '@shared/contract/nodes';
 import { isVersion, isVersionOrMinor } from '@shared/etcd/versions';
@@ -59,13 +60,6 @@ const nodeRecord = v.object({
   /** Set once its etcd has made data: it is not started without. Missing until then, and in older records. */
   hasData: v.optional(v.literal(true)),
   /**
-   * Where it listens for the other nodes since its latest start, when its links go through the app: at a port, or at the socket
-   * in its folder. Missing when it is at its peer port itself.
-   */
-  listensAt: v.optional(v.union([port, v.literal('socket')])),
-  /** Set when the port in `listensAt` has TLS. */
-  hasPeerTls: v.optional(v.literal(true)),
-  /**
    * It was added while the others ran: it joins them as a learner, and then gets a vote or stays one. Missing once it is what
    * it is to be.
    */
@@ -89,7 +83,6 @@ const nodeRecord = v.object({
   runs: v.optional(v.string()),
 });
 export type NodeRecord = v.InferOutput<typeof nodeRecord>;
-export type ListensAt = NonNullable<NodeRecord['listensAt']>;
 
 /** As many as can be created, and no name or port twice: the app would start them all, and each would get in another's way. */
 const nodeRecords = v.pipe(
@@ -145,7 +138,7 @@ const selectedEtcd = v.object({ path: v.string(), version, executable: v.string(
 /** Also the name of the cluster's folder. */
 export const CLUSTER_ID = /^[0-9a-f]+$/;
 
-const clusterRecord = v.object({
+const recordV1 = v.object({
   id: v.pipe(v.string(), v.regex(CLUSTER_ID)),
   name: v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_NAME_LENGTH)),
   createdAt: at,
@@ -175,8 +168,19 @@ const clusterRecord = v.object({
   recoveryUndone: v.optional(v.boolean()),
   nodes: nodeRecords,
 });
+
+const clusterRecord = v.object({
+  ...recordV1.entries,
+  /** Whether other users of the machine may connect. */
+  isShared: v.optional(v.boolean()),
+  /** The faults on its links, the oldest first. The relay keeps them up while no engine runs. */
+  faults: v.optional(v.array(lastingFault)),
+});
 /** The saved state of a cluster: `cluster.json` in its folder. */
 export type ClusterRecord = v.InferOutput<typeof clusterRecord>;
 
-/** `cluster.json`. To change it, see `FileFormat`. */
-export const recordFormat = FileFormat.first(clusterRecord);
+/**
+ * `cluster.json`. To change it, see `FileFormat`. Format 1 also noted where each node listened, which is now read from its
+ * process. Its clusters are not shared and have no faults.
+ */
+export const recordFormat = FileFormat.first(recordV1).next(clusterRecord, (old) => old);

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import EtcdChanged from './EtcdChanged.vue';
-import StillLinked from './faults/StillLinked.vue';
 import LeftByDrill from './LeftByDrill.vue';
 import LosingData from './node/LosingData.vue';
-import OpenToPages from './faults/OpenToPages.vue';
+import UnprotectedNodes from './faults/UnprotectedNodes.vue';
 import RecoveryUndone from './recovery/RecoveryUndone.vue';
 import UnreadableClusters from './UnreadableClusters.vue';
 
@@ -15,7 +14,6 @@ import UnreadableClusters from './UnreadableClusters.vue';
   <UnreadableClusters />
   <RecoveryUndone />
   <EtcdChanged />
-  <OpenToPages />
-  <StillLinked />
+  <UnprotectedNodes />
   <LeftByDrill />
 </template>

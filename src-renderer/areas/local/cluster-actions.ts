@@ -46,6 +46,7 @@ export const menuOfCluster: readonly string[] = [
   'openFolder',
   'copyFolder',
   'keepRunning',
+  'share',
   'remove',
 ];
 
@@ -233,13 +234,21 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'keepRunning',
       section: 'keep',
       title: () => t('local.header.keepRunning'),
-      hint: (cluster) => {
-        if (!hasLinks(cluster)) return t('local.header.keptHint');
-        return isRunning(cluster) ? t('local.header.keepRestarts') : t('local.header.keepHint');
-      },
+      hint: () => t('local.header.keptHint'),
       checked: ({ keepRunning }) => keepRunning,
       disabledReason: ({ id }) => (clusters.busy(`keep ${id}`) ? t('local.header.keeping') : null),
       run: ({ id, keepRunning }) => void clusters.setKeepRunning(id, !keepRunning),
+    },
+    {
+      id: 'share',
+      section: 'keep',
+      title: () => t('local.header.share'),
+      hint: () => t('local.header.shareHint'),
+      // Other systems cannot keep them out.
+      applies: () => engineInfo.value?.platform === 'linux',
+      checked: ({ isShared }) => isShared,
+      disabledReason: ({ id }) => (clusters.busy(`share ${id}`) ? t('local.header.keeping') : null),
+      run: ({ id, isShared }) => void clusters.setShared(id, !isShared),
     },
     asks('remove', {
       section: 'remove',

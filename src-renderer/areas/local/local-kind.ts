@@ -1,4 +1,4 @@
-import { Infinity as Endless } from '@lucide/vue';
+import { Infinity as Endless, Users } from '@lucide/vue';
 import type { LinkFault } from '@shared/contract/links';
 import { keepsStatus } from '@shared/contract/members';
 import { computed } from 'vue';
@@ -37,6 +37,13 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
     text: t('local.header.kept'),
     hint: t('local.header.keptHint'),
   };
+  const shared: HeaderBadge = {
+    id: 'shared',
+    tone: 'danger',
+    icon: Users,
+    text: t('local.header.shared'),
+    hint: t('local.header.sharedHint'),
+  };
 
   /** The nodes run, and tell the rest only to users. */
   const refusal = computed(() => members.state?.rows.find(keepsStatus)?.failure ?? null);
@@ -50,7 +57,7 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
       name,
       menuLabel: t('local.header.menu', { name }),
       menu: actions.menu(shown, menuOfCluster),
-      badges: shown.keepRunning ? [kept] : [],
+      badges: [...(shown.keepRunning ? [kept] : []), ...(shown.isShared ? [shared] : [])],
       story: storyLines(shown, members.state, news.value !== null),
       ringLabel: t('members.ring.label', { name }),
       linkTrouble: (from: string, to: string) => linkTrouble(shown, from, to),

@@ -201,9 +201,13 @@ export default {
     what: '{endpoint} is a learner: it receives the log, but answers hardly any calls until it is promoted.',
     next: 'If the voting members are down, start them. If the connection has none of their endpoints, add one.',
   },
-  LINKS_DIRECT: {
-    what: '{node} reaches the other nodes without Quorate, so its links cannot be disturbed.',
-    next: 'Switch off “Keep running when Quorate closes” and restart the nodes, one after the other.',
+  NODE_UNPROTECTED: {
+    what: 'An earlier Quorate started {node}, so the links of its cluster cannot be disturbed.',
+    next: 'Restart the nodes, one after the other. They keep their data.',
+  },
+  RELAY_FAILED: {
+    what: '{node} was not started, because the process that holds its ports did not start ({detail}).',
+    next: 'Check that you can write to the cluster’s folder and that the machine has free memory. Then start the node again.',
   },
   COPY_OTHER_VERSION: {
     what: 'The copy of {node} was written by etcd {written}; etcd {version} cannot start with it.',

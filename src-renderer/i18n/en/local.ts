@@ -45,19 +45,14 @@ export default {
 
   restartNodes: 'Restart {n} node | Restart {n} nodes, one by one',
 
-  openToPages: {
-    title: 'A malicious web page can write keys to {name}',
-    text: 'One node still has the open peer port that “Keep running” needed. A restart closes it; while another node is down, that can interrupt writes. | {n} nodes still have the open peer ports that “Keep running” needed. A restart closes them; while another node is down, that can interrupt writes.',
+  unprotected: {
+    title: 'Restart {nodes} to finish the update of Quorate',
+    text: 'An earlier Quorate started this node. Until it restarts, it is less protected from other users and web pages, and you cannot cut links. While another node is down, a restart can interrupt writes. | An earlier Quorate started these nodes. Until they restart, they are less protected from other users and web pages, and you cannot cut links. While another node is down, a restart can interrupt writes.',
   },
 
   leftByDrill: {
     title: '{name} is left over from the drill “{drill}”',
     text: 'Quorate ended before it could delete this cluster. Delete it, or rename it to keep it.',
-  },
-
-  stillLinked: {
-    title: 'The links of {nodes} still go through Quorate',
-    text: 'If Quorate crashes, the other nodes lose this node. Closing Quorate restarts it with direct links, even if it is paused. If it cannot start then, it stays down. You can restart it now; while another node is down, that can interrupt writes. | If Quorate crashes, these nodes lose each other. Closing Quorate restarts them with direct links, paused ones too. One that cannot start then stays down. You can restart them now; while another node is down, that can interrupt writes.',
   },
 
   header: {
@@ -88,10 +83,11 @@ export default {
     duplicate: 'Duplicate…',
     openFolder: 'Open folder',
     keepRunning: 'Keep running when Quorate closes',
-    keepHint:
-      'Its nodes then reach each other without Quorate: you cannot cut their links, and a malicious web page can write keys through their peer ports',
-    keepRestarts:
-      'Restarts the nodes one by one, if all are up. You then cannot cut their links, and a malicious web page can write keys through their peer ports.',
+    share: 'Let other users and containers connect',
+    shareHint:
+      'Every user of this machine can then read and write its keys. It still listens only on 127.0.0.1.',
+    shared: 'Open to other users',
+    sharedHint: 'Every user of this machine can read and write its keys',
     delete: 'Delete…',
   },
 
@@ -237,7 +233,8 @@ export default {
     create: 'The cluster could not be created',
     start: 'The cluster could not be started',
     stop: 'The cluster could not be stopped',
-    keepRunning: 'The change to “Keep running” is not complete',
+    keepRunning: '“Keep running” was not changed',
+    share: '“Let other users and containers connect” was not changed',
     startRest: 'Not all nodes could be started',
   },
   failedOn: {

@@ -109,8 +109,10 @@ export const localFailures = {
   ETCD_UPDATE_TOO_EARLY: v.object({ version: v.string(), written: v.string() }),
   /** The copy of a node's data was written by the minor version `written`; the cluster's etcd `version` cannot start with it. */
   COPY_OTHER_VERSION: v.object({ node: v.string(), version: v.string(), written: v.string() }),
-  /** The links of that node do not go through the app, so it cannot disturb them. */
-  LINKS_DIRECT: v.object({ node: v.string() }),
+  /** An earlier release started that node, so no links can be disturbed until it restarts. */
+  NODE_UNPROTECTED: v.object({ node: v.string() }),
+  /** The relay that was to hold the ports of that node did not start; `detail` is the system's reason. */
+  RELAY_FAILED: v.object({ node: v.string(), detail: v.string() }),
   /** A node of the cluster has a process, and the action needs all to be stopped. */
   CLUSTER_RUNNING: v.object({ name: v.string() }),
   /** The folder of a cluster was removed or renamed while the app runs. */

@@ -4,7 +4,6 @@ import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { e2eHost, launch } from '../../support/app/app';
 import { nodesIn } from '../../support/app/cluster-record';
 import { TestHome } from '../../support/app/home';
-import { ClusterView } from '../../support/views/cluster-view';
 import { KeysView } from '../../support/views/keys-view';
 import { WatchView } from '../../support/views/watch-view';
 import { createByOneClick } from '../cluster';
@@ -23,21 +22,9 @@ import {
   residentBytes,
   WITHIN_MS,
 } from '../load';
-import { print, until } from '../measure';
+import { print } from '../measure';
 import { pageCpuMs, statusBarSays } from '../window';
 import { BareWriter } from '../writer';
-
-/** Whether the nodes reach each other without the engine, which then only watches. */
-const IS_DIRECT = process.env['QUORATE_BENCH_LINKS'] === 'direct';
-
-/** The nodes of a cluster that keeps running have direct links. */
-async function switchLinks(page: Page, home: TestHome, { isLinked }: { isLinked: boolean }): Promise<void> {
-  await page.keyboard.press('Control+1');
-  const view = new ClusterView(page);
-  await view.choose('Keep running when Quorate closes');
-  await until(() => nodesIn(home).every((node) => node.isLinked === isLinked) || null, WITHIN_MS);
-  await view.untilLed(3);
-}
 
 /**
  * Writes events to 100,000 keys in a cluster of three, at a steady rate, in transactions. Measures how many events
@@ -55,7 +42,6 @@ export async function watchLocal(): Promise<void> {
   try {
     await createByOneClick(page);
     await statusBarSays(page, ['3/3 up', 'leader n']);
-    if (IS_DIRECT) await switchLinks(page, home, { isLinked: false });
     const endpoints = nodesIn(home).map(({ clientPort }) => `http://127.0.0.1:${clientPort}`);
     const client = new EtcdClient({ endpoints, log: silentLog });
     const writer = new BareWriter(endpoints[0] ?? '');
@@ -110,7 +96,6 @@ export async function watchLocal(): Promise<void> {
     } finally {
       writer.dispose();
       client.dispose();
-      if (IS_DIRECT) await switchLinks(page, home, { isLinked: true });
     }
   } finally {
     await app.close();

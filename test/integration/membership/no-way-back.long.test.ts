@@ -43,7 +43,6 @@ describe.each(etcdFolders().filter(isLast))(
         () => clusters.moveNode(id, 'n1', port),
         () => clusters.addNode(id, true),
         () => clusters.recoverFrom(id, 'n1'),
-        () => clusters.setKeepRunning(id, true),
       ];
       for (const action of actions) {
         await expect(action()).rejects.toMatchObject({ code: 'ETCD_GONE' });
@@ -55,7 +54,7 @@ describe.each(etcdFolders().filter(isLast))(
 
     it('runs on when the app closes and its etcd is gone, if it is to keep running', async () => {
       await rm(binary);
-      await expect(clusters.setKeepRunning(id, true)).rejects.toMatchObject({ code: 'ETCD_GONE' });
+      await clusters.setKeepRunning(id, true);
       await fixture.close();
       clusters = await fixture.open();
       expect(pids()).toEqual(before);

@@ -4,22 +4,18 @@ import * as v from 'valibot';
 import type { TestHome } from './home';
 
 const record = v.object({
-  nodes: v.array(v.object({ name: v.string(), clientPort: v.number(), listensAt: v.optional(v.unknown()) })),
+  nodes: v.array(v.object({ name: v.string(), clientPort: v.number() })),
 });
 
 /** The nodes of that home's only cluster, from its record. */
-export function nodesIn(
-  home: TestHome,
-): { name: string; clientPort: number; log: string; isLinked: boolean }[] {
+export function nodesIn(home: TestHome): { name: string; clientPort: number; log: string }[] {
   const folder = join(home.data, 'clusters');
   const [id] = readdirSync(folder);
   if (id === undefined) return [];
   const text = readFileSync(join(folder, id, 'cluster.json'), 'utf8');
-  return v.parse(record, JSON.parse(text)).nodes.map(({ name, clientPort, listensAt }) => ({
+  return v.parse(record, JSON.parse(text)).nodes.map(({ name, clientPort }) => ({
     name,
     clientPort,
     log: join(folder, id, name, 'etcd.log'),
-    /** Whether its links go through the app. */
-    isLinked: listensAt !== undefined,
   }));
 }

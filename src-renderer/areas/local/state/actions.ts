@@ -80,6 +80,8 @@ export function actions({ busy, act, run, select }: Runner) {
         () => engine.local.setKeepRunning({ cluster, keep }),
         t('local.failed.keepRunning'),
       ),
+    setShared: (cluster: string, isShared: boolean) =>
+      run(`share ${cluster}`, () => engine.local.setShared({ cluster, isShared }), t('local.failed.share')),
     openFolder: (cluster: string, node: string | null) =>
       run(`folder ${cluster}`, () => engine.local.openFolder({ cluster, node })),
     /** Runs one action on one node. */

@@ -26,9 +26,7 @@ export default {
     link: 'You cut links of {node} at {at}.',
   },
   sinceText: '{node} sees no leader, so it takes no writes.',
-  direct:
-    'Its nodes reach each other without Quorate, because they keep running when it closes. Switch that off to disturb their links.',
-  kept: 'It is set to keep running when Quorate closes. Switch that off to disturb its links.',
+  unprotected: 'Restart the nodes first: an earlier Quorate started them',
   splitTitle: 'Split {name}',
   splitText: 'Nodes can only reach their own group until you heal the links.',
   splitNow: 'Split',

@@ -76,8 +76,8 @@ export default {
     what: 'etcd 3.5 does not start while a downgrade to 3.4 is enabled.',
     next: 'Stop the cluster and start it with etcd 3.6 (“Change etcd…” in its menu). Then open a terminal and type: etcdctl downgrade cancel',
   },
-  'peer-port-taken': {
-    what: 'Another program is using its peer port, so the other nodes cannot reach it.',
+  'relay-port-taken': {
+    what: 'Another program is using one of its ports, so clients or the other nodes cannot reach it.',
     next: 'End that program. Quorate then takes the port back by itself.',
   },
   'no-answer': {

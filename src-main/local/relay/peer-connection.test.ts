@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { setTimeout as later } from 'node:timers/promises';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { LinkRule } from './protocol';
-import { Relay } from './relay';
+import { NodeDialer } from './node-dialer';
+import { PeerConnection } from './peer-connection';
 
 const PEER = 'X-PeerURLs: http://127.0.0.1:2\r\n';
 const SNAPSHOT = Buffer.from(`POST /raft/snapshot HTTP/1.1\r\n${PEER}Transfer-Encoding: chunked\r\n\r\n`);
@@ -43,10 +44,12 @@ async function linked(place: string) {
   const [accepted] = (await once(peerListener, 'connection')) as [Socket];
   let rule: LinkRule | null = null;
   const listens = place === 'socket' ? path : (node.address() as AddressInfo).port;
-  const relay = new Relay(accepted, { port, listens, ruleOf: () => rule });
+  const dialer = new NodeDialer(listens);
+  const relay = new PeerConnection(accepted.setNoDelay(), { port, dial: dialer.dial, ruleOf: () => rule });
   const [asked] = (await once(node, 'connection')) as [Socket];
   ends.push(() => {
     relay.close();
+    dialer.close();
     for (const socket of [asking, asked]) socket.destroy();
     for (const server of [node, peerListener]) server.close();
   });

@@ -1,14 +1,11 @@
-import { connect, type Socket } from 'node:net';
-import { dialPeerSocket } from '../process/peer-socket';
-import { dialPeerTls } from '../process/peer-tls';
+import type { Socket } from 'node:net';
+import type { Dial } from './node-dialer';
 import { ThrottledPipe } from './throttled-pipe';
-import type { LinkRule, ListenAddress } from './protocol';
+import type { LinkRule } from './protocol';
 import { readHead, type RequestHead } from './request-head';
 
 /** etcd sends the head of a request at once. Milliseconds. */
 const HEAD_WITHIN_MS = 10_000;
-/** The most that one read from a node takes. Bytes. */
-const READ_BYTES = 64 * 1024;
 
 /** What etcd answers at its client port under a name that is not ours. */
 const REFUSAL = 'HTTP/1.1 421 Misdirected Request\r\nContent-Length: 0\r\nConnection: close\r\n\r\n';
@@ -19,8 +16,8 @@ export interface Direction {
   readonly to: number;
 }
 
-/** One proxied connection from a node to another. */
-export class Relay {
+/** One connection from a node to another, with the faults of its direction. */
+export class PeerConnection {
   /** The direction of its messages; null until a request names its sender. */
   direction: Direction | null = null;
   readonly #inbound: Socket;
@@ -37,18 +34,13 @@ export class Relay {
   /** Ends a connection that sends no request, or not all of one. */
   #headTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `port` is the peer port of the node that `inbound` wants, which listens at `listens`. */
+  /** `port` is the peer port of the node that `inbound` wants, and `dial` connects to that node. */
   constructor(
     inbound: Socket,
-    {
-      port,
-      listens,
-      ruleOf,
-    }: { port: number; listens: ListenAddress; ruleOf: (direction: Direction) => LinkRule | null },
+    { port, dial, ruleOf }: { port: number; dial: Dial; ruleOf: (direction: Direction) => LinkRule | null },
   ) {
     inbound.on('data', (bytes: Buffer) => this.#take(bytes));
-    const outbound = dial(listens, (bytes) => this.#answers.send(bytes));
-    inbound.setNoDelay(true);
+    const outbound = dial((bytes) => this.#answers.send(bytes));
     this.#inbound = inbound;
     this.#outbound = outbound;
     this.#port = port;
@@ -57,7 +49,7 @@ export class Relay {
     this.#answers = new ThrottledPipe(outbound, inbound);
     for (const socket of [inbound, outbound]) socket.on('error', () => this.close());
     // Not when the node closes: its last answers may still be on their way.
-    inbound.on('finish', () => this.close());
+    for (const event of ['finish', 'close']) inbound.on(event, () => this.close());
     this.#headTimer = setTimeout(() => this.close(), HEAD_WITHIN_MS);
     inbound.on('end', () => this.#requests.end());
     outbound.on('end', () => this.#answers.end());
@@ -127,19 +119,4 @@ export class Relay {
       return null;
     }
   }
-}
-
-/** Connects to a node. The next read may overwrite what `take` gets, so it must copy what it keeps, or pause the socket. */
-function dial(place: ListenAddress, take: (bytes: Buffer) => void): Socket {
-  // TLS goes on reading for a moment after a pause, so it cannot reuse one buffer.
-  if (typeof place === 'object') return dialPeerTls(place.tlsPort).on('data', take);
-  // Raft's streams arrive here. Without `onread`, Node allocates a buffer for each of their messages.
-  const buffer = Buffer.allocUnsafe(READ_BYTES);
-  const callback = (length: number) => {
-    take(buffer.subarray(0, length));
-    return true;
-  };
-  const onread = { buffer, callback };
-  if (typeof place === 'string') return dialPeerSocket(place, onread);
-  return connect({ port: place, host: '127.0.0.1', noDelay: true, onread });
 }

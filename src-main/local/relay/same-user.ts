@@ -1,0 +1,70 @@
+import { readFile } from 'node:fs/promises';
+import type { Socket } from 'node:net';
+import { endianness } from 'node:os';
+
+/** The two ends of an accepted connection. Both addresses are IPv4. */
+export type Ends = Pick<Socket, 'localAddress' | 'localPort' | 'remoteAddress' | 'remotePort'>;
+
+const ROOT = 0;
+/** Linux lists sockets a page at a time, and can skip a row when others close meanwhile. */
+const TRIES = 3;
+
+/** A table of sockets in /proc. Connections that arrive together share a read, which takes about a millisecond. */
+class SocketTable {
+  #reading: Promise<unknown> = Promise.resolve();
+  #next: Promise<string> | null = null;
+
+  constructor(readonly file: string) {}
+
+  /** The text from a read that begins after this call; empty on a system without that table. */
+  read(): Promise<string> {
+    this.#next ??= this.#reading.then(() => {
+      this.#next = null;
+      const text = readFile(this.file, 'latin1').catch(() => '');
+      this.#reading = text;
+      return text;
+    });
+    return this.#next;
+  }
+}
+
+/** Java and others reach 127.0.0.1 through IPv6 sockets, which have their own table. */
+const TABLES = [new SocketTable('/proc/net/tcp'), new SocketTable('/proc/net/tcp6')];
+
+/** Whether this process's user or root has the other end of a connection. Only Linux tells, so it is true elsewhere. */
+export async function isFromUserOrRoot(ends: Ends): Promise<boolean> {
+  if (process.platform !== 'linux') return true;
+  for (let tried = 0; tried < TRIES; tried++) {
+    for (const table of TABLES) {
+      const user = userIn(await table.read(), ends);
+      if (user !== null) return user === ROOT || user === process.geteuid?.();
+    }
+  }
+  return false;
+}
+
+/**
+ * The user who has the other end of a connection, from `/proc/net/tcp` or `tcp6`; see proc(5). Null when it is not listed, or
+ * was closed: the row of a closed socket has no inode, and names root.
+ */
+export function userIn(table: string, ends: Ends): number | null {
+  const from = endPattern(ends.remoteAddress, ends.remotePort);
+  const to = endPattern(ends.localAddress, ends.localPort);
+  const [, user] = new RegExp(`: ${from} ${to} (?:\\S+ +){4}(\\d+) +\\d+ [1-9]`).exec(table) ?? [];
+  return user === undefined ? null : Number(user);
+}
+
+/** Matches an end as either table writes it. */
+function endPattern(address = '', port = 0): string {
+  const mapped = `${'0'.repeat(16)}${word([0, 0, 255, 255])}`;
+  return `(?:${mapped})?${word(address.split('.').map(Number))}:${hex(port, 4)}`;
+}
+
+/** The tables have four bytes of an address as one number of this machine. */
+function word(bytes: readonly number[]): string {
+  return (endianness() === 'LE' ? bytes.toReversed() : bytes).map((byte) => hex(byte, 2)).join('');
+}
+
+function hex(number: number, digits: number): string {
+  return number.toString(16).toUpperCase().padStart(digits, '0');
+}
