@@ -24,6 +24,8 @@ export function matchAt(pattern: RegExp, text: string, at: number): string {
 }
 
 const REST_OF_LINE = /[^\r\n]*/y;
+/** In properties and shell scripts, a backslash continues a line. */
+const CONTINUED_LINE = /(?:[^\r\n]*\\\r?\n)*[^\r\n]*/y;
 /** The indentation of a name that begins its line. */
 const LINE_START = /^\uFEFF?([ \t]*(?:- +)*)(?:export +)?["']?$/;
 const MAX_INDENT = 120;
@@ -40,7 +42,7 @@ export function maskValue(text: string, field: Field): Replacement {
   const isJson = /"\s*:\s*$/.test(separator) && matchAt(JSON_SCALAR, text, valueAt) !== '';
   if (isJson) return plain(text, valueAt, JSON_SCALAR, `"${MASK}"`);
   if (!separator.includes(':')) {
-    if (indent !== undefined && separator.includes('=')) return plain(text, valueAt, REST_OF_LINE);
+    if (indent !== undefined && separator.includes('=')) return plain(text, valueAt, CONTINUED_LINE);
     return plain(text, valueAt, /[?&]$/.test(before) ? IN_QUERY : /; ?$/.test(before) ? IN_ADO : WORD);
   }
   // Only a field that begins its line can have a block, but a string in YAML can begin in that line, too.

@@ -72,6 +72,22 @@ const SHAPES = [
   ['a DSN of MySQL', 'app:a/hunter2@tcp(db:3306)/x', '@tcp(db:3306)/x'],
   ['a command line', 'app --password hunter2 --token=hunter2 --port 1', '--port 1'],
   ['base64 in a field', `a: ${base64('password=hunter2')}\nport: 1`, 'port: 1'],
+  ['JSON with the value first', '[{"value":"hunter2","name":"DB_PASSWORD"},{"value":"80","name":"PORT"}]', '"80"'],
+  ['YAML with the value first', '- value: hunter2\n  name: DB_PASSWORD\n- value: open\n  name: A', 'open'],
+  ['a variable for a key', 'STRIPE_KEY=hunter2\nPARTITION_KEY=user', 'PARTITION_KEY=user'],
+  ['a pre-shared key', '{"psk":"hunter2","ssid":"home"}', 'home'],
+  ['a connection string of Azure', 'AccountName=a;AccountKey=hunter2;Suffix=b', ';Suffix=b'],
+  ['a continued line', 'db.password=a\\\n  hunter2\nport=1', 'port=1'],
+  ['a token of GitHub', 'github: ghp_hunter2abcdef', 'github: ghp_'],
+  ['a JWT', 'id: eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.hunter2', 'id: '],
+  ['a token in a URL', 'https://hunter2@git.example/a', '@git.example/a'],
+  ['a webhook of Slack', 'https://hooks.slack.com/services/T0/B0/hunter2', 'hooks.slack.com'],
+  ['Docker’s logins', '{"auths":{"r.example":{"auth":"hunter2abc="}}}', 'r.example'],
+  ['redis.conf', 'requirepass hunter2\nport 1', 'port 1'],
+  ['.netrc', 'machine h login u password hunter2', 'login u'],
+  ['SQL', "CREATE USER a WITH PASSWORD 'it''s hunter2';", 'CREATE USER a'],
+  ['a call of curl', 'curl -u admin:hunter2 http://a', 'http://a'],
+  ['a call of mysql', 'mysql -u app -phunter2 shop', ' shop'],
 ] as const;
 
 it.each(SHAPES)('hides the secret in %s, and keeps the rest', (_, text, kept) => {

@@ -4,6 +4,7 @@ import { jsonOf } from '@shared/values/json';
 import { CONTROLS } from '@shared/values/plain';
 import { MASK } from '@shared/values/secrets';
 import { maskFields } from './fields';
+import { maskForms } from './forms';
 
 /** Up to its end, or to the end of a text that was cut. */
 const PRIVATE_KEY = /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY[A-Z ]{0,6}-----)[^]*?(?=-----END |$)/g;
@@ -44,7 +45,7 @@ const MAX_GROWTH = 80_000;
 
 /**
  * The text without what must not be on a projector: the data of a Kubernetes Secret, private keys, passwords in URLs and
- * DSNs, and fields that are named like secrets, also inside strings and base64. It is the same text when it has none.
+ * DSNs, well-known tokens, and fields that are named like secrets, also inside strings and base64. It is the same text when it has none.
  */
 export function maskText(text: string, depth = 0): string {
   if (depth > MAX_DEPTH) return MASK;
@@ -54,7 +55,7 @@ export function maskText(text: string, depth = 0): string {
   let masked = text.includes('\\') ? text.replace(STRING, (string) => maskString(string, depth)) : text;
   if (masked.includes('PRIVATE KEY')) masked = masked.replace(PRIVATE_KEY, `$1${MASK}`);
   if (masked.includes('@')) masked = maskAddresses(masked);
-  masked = maskFields(masked, isSecretObject).replace(BASE64, (word) =>
+  masked = maskFields(maskForms(masked), isSecretObject).replace(BASE64, (word) =>
     hidesSecret(word, depth) ? MASK : word,
   );
   return masked.length - text.length > MAX_GROWTH ? MASK : masked;

@@ -1,10 +1,13 @@
 /** Every name of a secret has one of these in it. Searching for them is much faster than reading each name. */
 export const NAME_HINT =
-  /pass|pw|secret|token|credential|authorization|(?:api|access|private|signing|encryption|master|client|tls)[-_.]?key/i;
+  /pass|pw|psk|secret|token|credential|authorization|_key|(?:api|access|account|private|signing|encryption|master|client|tls|jwt|hmac)[-.]?key/i;
 
 /** The long words may end another one, as in PGPASSWORD. The short ones may not: "bypass" is no secret. */
 const SECRET_WORD =
-  /(?:passwords?|passwd|passphrase|secrets?|tokens?|credentials?|(?:api|access|private|secret|signing|encryption|master|client|tls) ?keys?|\b(?:db|require)?(?:pass|pwd?))\b|\bauthorization$/;
+  /(?:passwords?|passwd|passphrase|secrets?|tokens?|credentials?|(?:api|access|account|private|secret|signing|encryption|master|client|tls|jwt|hmac) ?keys?|\b(?:db|require)?(?:pass|pwd?)|\bpsk)\b|\bauthorization$/;
+
+/** Among variables, a key is nearly always a secret, as in STRIPE_KEY. */
+const KEY_VARIABLE = /^[A-Z\d_]+(?<!PUBLIC|PARTITION|SORT|PRIMARY|FOREIGN|ROUTING|CACHE)_KEY$/;
 
 /** A name that ends in one of these tells about a secret, as `secretName` and `token_ttl` do. */
 const LAST_WORD =
@@ -28,6 +31,7 @@ export function isHarmlessName(name: string): boolean {
 
 /** Whether a field or a variable is named like a password, a token or a secret. */
 export function isSecretName(name: string): boolean {
+  if (KEY_VARIABLE.test(name)) return true;
   const words = wordsOf(name);
   return SECRET_WORD.test(words) && !FIRST_WORDS.test(words) && !LAST_WORD.test(words);
 }
