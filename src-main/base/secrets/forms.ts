@@ -32,7 +32,9 @@ export function maskForms(text: string): string {
   if (ANY_HINT.test(text))
     for (const [hint, pattern] of FORMS) if (hint.test(text)) masked = masked.replace(pattern, `$1${MASK}`);
   if (!masked.includes('value')) return masked;
-  return masked.replace(VALUE_FIRST, (all, json?: string, jsonName?: string, yaml?: string, yamlName?: string) =>
-    isSecretName(jsonName ?? yamlName ?? '') ? `${json ?? yaml ?? ''}${MASK}` : all,
+  return masked.replace(
+    VALUE_FIRST,
+    (all, json?: string, jsonName?: string, yaml?: string, yamlName?: string) =>
+      isSecretName(jsonName ?? yamlName ?? '') ? `${json ?? yaml ?? ''}${MASK}` : all,
   );
 }

@@ -72,7 +72,11 @@ const SHAPES = [
   ['a DSN of MySQL', 'app:a/hunter2@tcp(db:3306)/x', '@tcp(db:3306)/x'],
   ['a command line', 'app --password hunter2 --token=hunter2 --port 1', '--port 1'],
   ['base64 in a field', `a: ${base64('password=hunter2')}\nport: 1`, 'port: 1'],
-  ['JSON with the value first', '[{"value":"hunter2","name":"DB_PASSWORD"},{"value":"80","name":"PORT"}]', '"80"'],
+  [
+    'JSON with the value first',
+    '[{"value":"hunter2","name":"DB_PASSWORD"},{"value":"80","name":"PORT"}]',
+    '"80"',
+  ],
   ['YAML with the value first', '- value: hunter2\n  name: DB_PASSWORD\n- value: open\n  name: A', 'open'],
   ['a variable for a key', 'STRIPE_KEY=hunter2\nPARTITION_KEY=user', 'PARTITION_KEY=user'],
   ['a pre-shared key', '{"psk":"hunter2","ssid":"home"}', 'home'],

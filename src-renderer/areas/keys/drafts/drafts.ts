@@ -19,7 +19,7 @@ export interface Draft {
   readonly isFormattedView?: boolean | undefined;
   /** Present when `text` shows the bytes in that charset. The text cannot be edited then. */
   readonly charset?: Charset | undefined;
-  /** Whether it brings back a deleted value whose secrets the user has not asked for. */
+  /** Whether it has secrets that the user has not asked for, from a deleted value or a merge. */
   readonly isHidden?: boolean | undefined;
   /** For an edit of a decoded value, whose `bytes` must be encoded before a save. */
   readonly decoded?: Decoded | undefined;

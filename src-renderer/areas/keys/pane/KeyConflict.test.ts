@@ -95,5 +95,9 @@ it('secrets of both sides are hidden until they are asked for, also in the merge
   expect(conflict.text()).not.toContain('hunter');
   await press('Show secrets');
   expect(conflict.text()).toMatch(/hunter3.*hunter2/);
+  await press('Hide secrets');
+  await press('Yours');
+  await press('Merge');
+  expect(conflict.emitted('merged')).toMatchObject([[{ isHidden: true }]]);
   conflict.unmount();
 });

@@ -72,7 +72,10 @@ const mergeable = computed(() => {
 const merging = shallowRef<typeof mergeable.value>(null);
 
 function merged(text: string): void {
-  if (merging.value) emit('merged', mergedDraft(draft, merging.value.other, text));
+  if (!merging.value) return;
+  const edit = mergedDraft(draft, merging.value.other, text);
+  const isHidden = isMasked.value && (draft.isHidden === true || merging.value.other.masked !== undefined);
+  emit('merged', edit && isHidden ? { ...edit, isHidden } : edit);
 }
 </script>
 

@@ -48,7 +48,8 @@ const shownOfSlow = Math.floor(SHOWN / Math.sqrt(Math.min(conflicts.length, AHEA
 function excerpt(part: Conflict, side: (typeof SIDES)[number]): string {
   if (part[side].length === 0) return t('values.merge.deleted');
   if (isMasked) return MASK;
-  const texts = { theirs: part.theirs.join('\n'), mine: part.mine.join('\n') };
+  const textOf = (lines: readonly string[]) => lines.map((line) => line.replace(/\r$/, '')).join('\n');
+  const texts = { theirs: textOf(part.theirs), mine: textOf(part.mine) };
   const shown = /\P{ASCII}/u.test(texts.theirs + texts.mine) ? shownOfSlow : SHOWN;
   let same = 0;
   while (same < texts.mine.length && texts.mine[same] === texts.theirs[same]) same++;

@@ -64,3 +64,44 @@ it('neighbouring fields of YAML do not overlap, and one field cannot be kept twi
     text: 'a: 2\nb: 3\nc: 2',
   });
 });
+
+it.each([
+  [
+    'YAML',
+    'replicas: 3\nimage: a\n',
+    'replicas: 4\nimage: a\n',
+    'replicas: 3\nimage: b\nport: 80\n',
+    'replicas: 4\nimage: b\nport: 80\n',
+  ],
+  ['.env', 'A=1\nB=1\nC=1\n', 'A=2\nB=1\nC=1\n', 'Z=0\nA=1\nB=2\n', 'Z=0\nA=2\nB=2\n'],
+  [
+    'two mappings',
+    'a:\n  x: 1\nb:\n  x: 1\n',
+    'a:\n  x: 1\n  n: 1\nb:\n  x: 1\n',
+    'a:\n  x: 1\nb:\n  x: 1\n  n: 2\n',
+    'a:\n  x: 1\n  n: 1\nb:\n  x: 1\n  n: 2\n',
+  ],
+  [
+    'two sections',
+    '[a]\nx=1\n[b]\nx=1\n',
+    '[a]\nx=1\nn=1\n[b]\nx=1\n',
+    '[a]\nx=1\n[b]\nx=1\nn=2\n',
+    '[a]\nx=1\nn=1\n[b]\nx=1\nn=2\n',
+  ],
+  [
+    'one new field in two places',
+    'a: 1\nb: 1\n',
+    'n: 1\na: 1\nb: 1\n',
+    'a: 1\nb: 1\nn: 1\n',
+    'a: 1\nb: 1\nn: 1\n',
+  ],
+])('changed and added fields of %s do not overlap', (_, base, mine, theirs, text) => {
+  expect(merged(base, mine, theirs)).toMatchObject({ conflicts: [], text });
+});
+
+it('a field that both add to YAML in different places is one conflict', () => {
+  expect(merged('a: 1\nb: 2\n', 'a: 1\ndb:\n  port: 5\nb: 2\n', 'a: 1\nb: 2\ndb:\n- x\n')).toMatchObject({
+    conflicts: [{ mine: ['db:', '  port: 5'], theirs: ['db:', '- x'], allowsBoth: false }],
+    text: 'a: 1\nb: 2\ndb:\n  port: 5\n',
+  });
+});

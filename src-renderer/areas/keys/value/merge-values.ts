@@ -1,4 +1,5 @@
-import { merge, mergeLines, type MergePart, setSameField } from '../../../ui/editor/merge';
+import { merge, mergeLines, type MergePart } from '../../../ui/editor/merge';
+import { setSameField } from '../../../ui/editor/text-fields';
 import { formatJson } from '../../../values/json-text';
 import {
   bracketed,

@@ -37,3 +37,33 @@ it('"Create it again…" shows no secret that the pane hid, and saves the whole 
   open?.view.toggleSecrets();
   expect(open?.view.shown.value.text).toBe('token: hunter2');
 });
+
+it('an edit of a value without secrets does not reveal a secret that somebody adds', async () => {
+  setActivePinia(createPinia());
+  const [key, bytes] = [Uint8Array.of(0x6c), (text: string) => new TextEncoder().encode(text)];
+  const current = {
+    key,
+    value: bytes('a: 1'),
+    createRevision: '2',
+    modRevision: '2',
+    version: '1',
+    lease: null,
+  };
+  fakeEngine.keys.get.mockResolvedValue({ current, revision: '2' });
+  fakeEngine.values.decode.mockResolvedValue(undecoded);
+  const scope = effectScope();
+  onTestFinished(() => scope.stop());
+  const open = scope.run(() => useOpenKey(connection, key));
+  await flushPromises();
+  open?.type('a: 2');
+  expect(open?.draft.value?.text).toBe('a: 2');
+  open?.discard();
+
+  const masked = 'token: ••••••••';
+  const theirs = { ...current, value: bytes('token: hunter2'), modRevision: '3', version: '2' };
+  fakeEngine.keys.get.mockResolvedValue({ current: theirs, revision: '3', masked });
+  fakeEngine.values.decode.mockResolvedValue({ ...undecoded, masked });
+  await open?.reload();
+  await flushPromises();
+  expect(open?.view.shown.value.text).toBe(masked);
+});

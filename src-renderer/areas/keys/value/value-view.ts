@@ -39,9 +39,7 @@ export function useValueView(
     () => draft()?.mode ?? now.value?.language ?? chosenMode.value ?? autoMode(content.value, stored()?.key),
   );
 
-  /** A user who edits a value has already seen it. */
-  const isRevealed = ref(started !== null && !started.isHidden);
-  watch(draft, (edit) => (isRevealed.value ||= edit !== null && !edit.isHidden), { flush: 'sync' });
+  const isRevealed = ref(false);
   // An edit that grows past the limit stays on the screen after its save.
   watch(draft, (edit) => {
     const isLarge = edit?.decoded !== undefined && (edit.bytes?.length ?? 0) > MAX_UNASKED;
