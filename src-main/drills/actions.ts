@@ -1,6 +1,7 @@
 import { type DatabaseTask, type DrillAction, type NodeVerb, nodeVerbs } from '@shared/contract/drill-script';
 import type { DrillNote } from '@shared/contract/drills';
 import type { ClusterNode } from '@shared/contract/nodes';
+import { isOpenTo } from '@shared/local/verbs';
 import { Failure } from '../base/failure';
 import { KV } from '../etcd/gen/kv_pb';
 import { defragment, disarm, presentRevision } from '../members/alarm-steps';
@@ -46,6 +47,7 @@ async function* onNodes(
 ): AsyncGenerator<DrillNote> {
   const { id, clusters, cluster } = subject;
   if (verb !== 'start' && verb !== 'resume') subject.noteLeader();
+  // A presenter may have done it by hand already.
   const open = chosen.filter((node) => isOpenTo(verb, node));
   // Only members that run can take in a node.
   if (verb === 'start') open.sort((one, other) => Number(one.joins !== null) - Number(other.joins !== null));
@@ -75,14 +77,6 @@ async function* onNodes(
     }
   }
   yield { kind: 'did', verb, nodes };
-}
-
-/** A presenter may have done it by hand already. */
-function isOpenTo(verb: NodeVerb, { state }: ClusterNode): boolean {
-  if (verb === 'resume') return state.kind === 'paused';
-  if (verb === 'pause') return 'pid' in state && state.kind !== 'paused';
-  if (verb === 'kill' || verb === 'stop' || verb === 'fail-disk') return 'pid' in state;
-  return verb !== 'start' || !('pid' in state);
 }
 
 async function splitInto(count: number, subject: DrillCluster): Promise<void> {

@@ -8,7 +8,7 @@ import { asCurl, asEtcdctl, asJson, curlNeeds } from './key-forms';
 
 interface Needs {
   readonly commands: CommandLog;
-  readonly connections: Pick<Connections, 'accessToAll' | 'client'>;
+  readonly connections: Pick<Connections, 'accessToAll' | 'client' | 'shell'>;
 }
 
 /** Registers the area of the etcdctl log. */
@@ -18,6 +18,11 @@ export function etcdctlArea({ commands: log, connections }: Needs, os: Implement
     open: os.open.handler(({ input, signal }) => views.open(new CommandView(log, input), signal)),
     rows: os.rows.handler(({ input }) => views.rows(input)),
     line: os.line.handler(({ input }) => ({ line: log.entry(input.seq)?.line ?? null })),
+    environment: os.environment.handler(async ({ input }) => {
+      const { env, etcdctl, notes } = await connections.shell(input.connection, null);
+      const variables = Object.entries(env).filter(([name]) => name !== 'ETCDCTL_PASSWORD');
+      return { variables: Object.fromEntries(variables), etcdctl, notes: [...notes] };
+    }),
     keyAs: os.keyAs.handler(async ({ input: { form, connection, of } }) => {
       if (form !== 'curl') return { text: form === 'json' ? asJson(of) : asEtcdctl(of), needs: null };
       const access = await connections.accessToAll(connection);

@@ -1,3 +1,4 @@
+import { MAX_ROWS } from '@shared/contract/base/procedures';
 import type { LogRow } from '@shared/contract/logs';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews } from '../rpc/streams';
@@ -24,6 +25,13 @@ export function logsArea({ clusters }: { readonly clusters: NodeLogs }, os: Impl
       ),
     ),
     rows: os.rows.handler(({ input }) => views.rows(input)),
+    lines: os.lines.handler(async ({ input: { cluster, node, from, last } }) => {
+      const log = clusters.log(cluster, node);
+      await log.flush();
+      const first = Math.max(from, log.first, log.next - (last ?? Infinity));
+      const rows = Array.from({ length: MAX_ROWS }, (_, index) => log.entry(first + index)?.row ?? []).flat();
+      return { rows, next: first + rows.length };
+    }),
   };
   return { router };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { foreignVariables, shellEnvironment } from './environment';
+import { foreignVariables } from '@shared/etcd/variables';
+import { shellEnvironment } from './environment';
 
 const own = { ETCDCTL_ENDPOINTS: 'http://127.0.0.1:2379' };
 

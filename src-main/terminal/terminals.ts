@@ -12,13 +12,15 @@ import {
   type TerminalOutput,
   type TerminalsState,
 } from '@shared/contract/terminal';
+import { foreignVariables } from '@shared/etcd/variables';
 import type { ConnectionShell } from '../connections/remote-shell';
 import { Failure } from '../base/failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
-import { foreignVariables, shellEnvironment } from './environment';
+import { conPty } from './conpty';
+import { shellEnvironment } from './environment';
 import { LiveEndpoints } from './live-endpoints';
 import { linkPrograms } from './programs';
 import type { PtyStart, Size, SpawnPty } from './pty';
@@ -106,7 +108,14 @@ export class Terminals implements Disposable {
       const { shell, start } = await this.#prepare(folder, given, parts);
       if (this.#ended) throw new Failure('TERMINAL_UNAVAILABLE', { reason: { kind: 'closing' } });
       const terminal = new Terminal({ spawn, start, size });
-      const info = { connection, member, shell: shell.name, etcdctl: given.etcdctl, notes: [...given.notes] };
+      const info = {
+        connection,
+        member,
+        shell: shell.name,
+        etcdctl: given.etcdctl,
+        notes: [...given.notes],
+        ...conPty(),
+      };
       const { liveNotes } = given;
       this.#opened.set(id, { info: { id, number: this.#next++, ...info }, terminal, liveNotes, parts });
       if (liveNotes) parts.add(liveNotes.onChange(() => this.#publish()));

@@ -3,6 +3,7 @@ import { list, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
 import { keyValue } from './keys';
+import { etcdctlNote } from './terminal';
 
 /** The area of the window where an action was done. */
 export const commandAreas = ['members', 'keys', 'watch', 'leases'] as const;
@@ -62,6 +63,17 @@ export const etcdctl = {
   ...list(commandQuery, commandRow),
   /** The whole line, for bash, zsh and other POSIX shells. null when the log has dropped it. */
   line: procedure.input(v.object({ seq })).output(v.object({ line: v.nullable(v.string()) })),
+  /**
+   * What a shell outside Quorate needs so that etcdctl talks to a connection: its variables, without the password, and the
+   * path of the etcdctl that fits, if there is one. Does not ask the cluster.
+   */
+  environment: procedure.input(v.object({ connection: connectionRef })).output(
+    v.object({
+      variables: v.record(v.string(), v.string()),
+      etcdctl: v.nullable(v.string()),
+      notes: v.array(etcdctlNote),
+    }),
+  ),
   /** A key as text to copy, and what the user has to provide before it runs. Does not ask the cluster. */
   keyAs: procedure
     .input(v.object({ form: keyForm, connection: connectionRef, of: keyValue }))

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
-import { list } from './base/procedures';
+import { count } from './base/numbers';
+import { list, procedure } from './base/procedures';
 
 /** zap's levels, lowest first. */
 export const logLevels = ['debug', 'info', 'warn', 'error', 'fatal'] as const;
@@ -31,4 +32,13 @@ export const logQuery = v.object({
 });
 export type LogQuery = v.InferOutput<typeof logQuery>;
 
-export const logs = list(logQuery, logRow);
+export const logs = {
+  ...list(logQuery, logRow),
+  /**
+   * The lines of one node from `seq` `from` on, at most `MAX_ROWS`; none at the end. Reads its file first, so no line is
+   * missing that was written before the call. With `last`, begins no earlier than so many lines before the end.
+   */
+  lines: procedure
+    .input(v.object({ cluster: v.string(), node: v.string(), from: count, last: v.nullable(count) }))
+    .output(v.object({ rows: v.array(logRow), next: count })),
+};

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { holdsData, isDownOnPurpose } from '@shared/local/running';
+import { isApart } from '@shared/local/sides';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { useClusterActions } from './cluster-actions';
 import FaultBar from './faults/FaultBar.vue';
-import { isApart } from './faults/words';
 import { useNodes } from './node/use-nodes';
 import { failsBySetup } from './obstacle';
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { Cable, Plus } from '@lucide/vue';
+import { DEFAULT_SIZE } from '@shared/local/defaults';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { useRemotes } from '../../connection/remotes';
@@ -32,7 +33,7 @@ const toolchain = useToolchain();
         variant="primary"
         :icon="Plus"
         :busy="clusters.busy('create')"
-        @click="void clusters.createWithDefaults(3)"
+        @click="void clusters.createWithDefaults(DEFAULT_SIZE)"
       >
         {{ t('local.empty.create') }}
       </UiButton>

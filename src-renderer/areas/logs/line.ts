@@ -8,14 +8,14 @@ export function messageLine({ message }: LogRow): string {
   return message.slice(0, DRAWN).replace(/\s*[\t\r\n]+\s*/g, ' ');
 }
 
-/** The part of the fields that a row draws, as `name=value`, strings without quotes. */
-export function fieldsLine({ fields }: LogRow): string {
+/** The fields as `name=value`, strings without quotes: by default the part that a row draws. */
+export function fieldsLine({ fields }: LogRow, maxLength = DRAWN): string {
   let line = '';
   for (const { name, value } of fields) {
-    if (line.length > DRAWN) break;
+    if (line.length > maxLength) break;
     line += `${line === '' ? '' : '  '}${name}=${shortValue(value)}`;
   }
-  return line.slice(0, DRAWN);
+  return line.slice(0, maxLength);
 }
 
 function shortValue(json: string): string {
@@ -38,7 +38,16 @@ export function prettyValue(json: string): string {
 }
 
 /** The line as JSON, with etcd's own names and every digit as etcd wrote it; the node comes first. */
-export function asJson({ node, level, at, caller, message, fields }: LogRow): string {
+export function asJson(row: LogRow): string {
+  return `{\n  ${jsonMembers(row).join(',\n  ')}\n}`;
+}
+
+/** The same on one line. */
+export function asJsonLine(row: LogRow): string {
+  return `{${jsonMembers(row).join(', ')}}`;
+}
+
+function jsonMembers({ node, level, at, caller, message, fields }: LogRow): string[] {
   const members: [string, string][] = [
     ['node', JSON.stringify(node)],
     ['level', JSON.stringify(level)],
@@ -47,5 +56,5 @@ export function asJson({ node, level, at, caller, message, fields }: LogRow): st
   if (caller !== null) members.push(['caller', JSON.stringify(caller)]);
   members.push(['msg', JSON.stringify(message)]);
   for (const { name, value } of fields) members.push([name, value]);
-  return `{\n${members.map(([name, value]) => `  ${JSON.stringify(name)}: ${value}`).join(',\n')}\n}`;
+  return members.map(([name, value]) => `${JSON.stringify(name)}: ${value}`);
 }

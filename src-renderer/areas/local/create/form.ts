@@ -1,5 +1,6 @@
 import { clusterName, type ClusterTuning, type CreateCluster } from '@shared/contract/local';
 import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
+import { DEFAULT_SIZE } from '@shared/local/defaults';
 import * as v from 'valibot';
 import type { Words } from '../../../i18n/text';
 import { defineKeptForm } from '../../../ui/form/kept-form';
@@ -33,7 +34,7 @@ export type DraftField = Exclude<keyof Draft, 'quotaUnit' | 'compaction'>;
 /** etcd's own defaults; the name is suggested by the engine. */
 export const emptyDraft: Draft = {
   name: '',
-  size: 3,
+  size: DEFAULT_SIZE,
   etcdPath: '',
   heartbeatMs: 100,
   electionMs: 1000,

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { LinkFault } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
+import { halvesOf } from '@shared/local/sides';
 import { ShieldCheck, ShieldX } from '@lucide/vue';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import { formatList } from '../../../i18n/list';
@@ -32,10 +33,9 @@ watch(
   (isOpen) => {
     if (!isOpen) return;
     failed.value = null;
-    // The smaller half against the larger one.
-    const first = Math.floor(names.value.length / 2);
+    const [smaller] = halvesOf(names.value);
     groupOf.value = Object.fromEntries(
-      names.value.map((name, index) => [name, index < first ? 'A' : 'B'] as const),
+      names.value.map((name) => [name, smaller.includes(name) ? 'A' : 'B'] as const),
     );
   },
   { immediate: true },

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { LinkFault } from '@shared/contract/links';
+import { isApart } from '@shared/local/sides';
 import { faultText } from '../../../words/faults';
-import { isApart, linkTrouble, sidesOf } from './words';
+import { linkTrouble, sidesOf } from './words';
 import { killed, sampleCluster, up } from '../../../members/sample';
 
 const at = '2026-12-21T04:00:00.000Z';

@@ -4,7 +4,6 @@ import { groupsOf, worstTrouble } from '@shared/contract/links';
 import type { LinkWords } from '../../../members/cluster-kind';
 import { voterNodes } from '@shared/contract/nodes';
 import { quorumOf } from '@shared/etcd/quorum';
-import { isAlive } from '@shared/local/running';
 import { troubleText } from '../../../words/faults';
 
 /** How links flap unless the user says otherwise. Milliseconds. */
@@ -36,17 +35,6 @@ export function sidesOf(fault: LinkFault, nodes: Cluster['nodes'], voters: numbe
     const up = group.filter(isUp).length;
     return { names: group, up, hasQuorum: up >= quorumOf(voters) };
   });
-}
-
-/** Whether some nodes that run do not reach the others. */
-export function isApart({ faults, nodes }: Cluster): boolean {
-  const living = nodes.filter((node) => isAlive(node) && !node.isRemoved).map(({ name }) => name);
-  return (
-    groupsOf(
-      faults.map(({ fault }) => fault),
-      living,
-    ).length > 1
-  );
 }
 
 /** See `ClusterParts`. */

@@ -1,0 +1,80 @@
+import type { Cluster } from '@shared/contract/local';
+import { lastCopies } from '@shared/local/losing-data';
+import { isRunning } from '@shared/local/running';
+import type { EngineClient } from '../../src-main/control/client';
+import { CommandError } from '../frame/exit';
+import { texts } from '../texts/index';
+import { clustersOf, current } from './live';
+
+const { choose } = texts.clusters;
+
+export interface ClusterOptions {
+  readonly name?: string;
+}
+
+/** Names are unique whatever their case. */
+export function named<T extends { readonly name: string }>(all: readonly T[], name: string): T | undefined {
+  return all.find((each) => each.name.toLowerCase() === name.trim().toLowerCase());
+}
+
+/** The cluster that has all of these endpoints. */
+export function clusterAt(all: readonly Cluster[], endpoints: readonly string[]): Cluster | undefined {
+  const has = ({ nodes }: Cluster, endpoint: string) => nodes.some(({ clientUrl }) => clientUrl === endpoint);
+  return all.find((cluster) => endpoints.length > 0 && endpoints.every((each) => has(cluster, each)));
+}
+
+/** The cluster for which `quorate env` has set up this shell. */
+export function clusterOfShell(all: readonly Cluster[], env: NodeJS.ProcessEnv): Cluster | undefined {
+  return clusterAt(all, env['ETCDCTL_ENDPOINTS']?.split(',') ?? []);
+}
+
+/**
+ * The cluster with that name. Without a name, it is one of those that run, or of all while none runs: the only one, or
+ * else the shell's.
+ */
+export function chooseCluster(
+  all: readonly Cluster[],
+  name: string | undefined,
+  env: NodeJS.ProcessEnv = process.env,
+): Cluster {
+  const next = all.length > 0 ? choose.choices(namesOf(all)) : choose.noneNext;
+  if (name !== undefined) {
+    const found = named(all, name);
+    if (!found) throw new CommandError('NO_CLUSTER', choose.unknown(name), next);
+    return found;
+  }
+  if (all.length === 0) throw new CommandError('NO_CLUSTER', choose.none, next);
+  const candidates = all.some(isRunning) ? all.filter(isRunning) : all;
+  const chosen = candidates.length === 1 ? candidates[0] : clusterOfShell(candidates, env);
+  if (!chosen) throw severalMeant(candidates);
+  return chosen;
+}
+
+/** As `chooseCluster`, among the engine's clusters. */
+export async function findCluster(
+  engine: EngineClient,
+  name: string | undefined,
+  signal: AbortSignal,
+): Promise<Cluster> {
+  return chooseCluster((await current(clustersOf(engine), signal)).clusters, name);
+}
+
+export function severalMeant(clusters: readonly Cluster[]): CommandError {
+  return new CommandError('SEVERAL_CLUSTERS', choose.several(namesOf(clusters)), choose.severalNext);
+}
+
+export function refuseStopped(cluster: Cluster): void {
+  if (isRunning(cluster)) return;
+  throw new CommandError('NOT_RUNNING', choose.notRunning(cluster.name), choose.startIt(cluster.name));
+}
+
+/** Refuses to end those of the nodes for which the window would ask first. */
+export function refuseLastCopies(cluster: Cluster, ending: readonly string[]): void {
+  const names = lastCopies(cluster.nodes).filter((name) => ending.includes(name));
+  if (names.length > 0)
+    throw new CommandError('LAST_COPY', texts.clusters.lastCopy(names), texts.clusters.lastCopyNext);
+}
+
+export function namesOf(all: readonly { readonly name: string }[]): string[] {
+  return all.map(({ name }) => name);
+}

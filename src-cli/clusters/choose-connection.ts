@@ -1,0 +1,79 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { RemoteConnection, TlsOptions } from '@shared/contract/connections';
+import type { Cluster } from '@shared/contract/local';
+import { CommandError } from '../frame/exit';
+import { texts } from '../texts/index';
+import { chooseCluster, clusterAt, named, namesOf } from './choose-cluster';
+import type { Flags } from './connection-flags';
+import type { ConnectionOptions } from './connection-options';
+import { endpointsOf } from './summary';
+
+const { choose } = texts.clusters;
+
+/** The cluster that a command line means. */
+export interface Choice {
+  readonly name: string;
+  /** The engine's own connection; null when it has none that signs in like this. */
+  readonly ref: ConnectionRef | null;
+  /** Set for a local cluster. */
+  readonly cluster: Cluster | null;
+  readonly endpoints: readonly string[];
+  readonly tls: TlsOptions;
+  readonly roundTripMs?: number;
+  readonly user: string | null;
+  /** The one that was given, never a saved one. */
+  readonly password: string | null;
+}
+
+export interface Known {
+  readonly clusters: readonly Cluster[];
+  readonly connections: readonly RemoteConnection[];
+}
+
+/**
+ * A name decides first, then endpoints, and without either it is the local cluster of `chooseCluster`. Endpoints that
+ * Quorate knows get what it knows: a local cluster's processes and stories, or a connection's saved password.
+ */
+export function chooseConnection(
+  { clusters, connections }: Known,
+  options: ConnectionOptions,
+  flags: Flags,
+  env: NodeJS.ProcessEnv,
+): Choice {
+  const { endpoints, tls, user, password } = flags;
+  if (options.connection !== undefined) {
+    const saved = named(connections, options.connection);
+    if (saved) return ofSaved(saved, flags);
+    const cluster = named(clusters, options.connection);
+    if (cluster) return ofLocal(cluster, flags);
+    const names = namesOf([...connections, ...clusters]);
+    const next = names.length > 0 ? choose.choices(names) : choose.noConnectionNext;
+    throw new CommandError('NO_CLUSTER', choose.unknownConnection(options.connection), next);
+  }
+  if (endpoints === null) return ofLocal(chooseCluster(clusters, options.name, env), flags);
+  const cluster = clusterAt(clusters, endpoints);
+  if (cluster) return ofLocal(cluster, flags);
+  const saved = connections.find(
+    (each) =>
+      each.user === user &&
+      isDeepStrictEqual(new Set(each.endpoints), new Set(endpoints)) &&
+      isDeepStrictEqual({ ...each.tls, serverName: null }, tls),
+  );
+  if (saved) return ofSaved(saved, flags);
+  return { name: endpoints.join(','), ref: null, cluster: null, endpoints, tls, user, password };
+}
+
+/** The engine's connection to a local cluster has no user. */
+function ofLocal(cluster: Cluster, { tls, user, password }: Flags): Choice {
+  const ref = user === null ? ({ kind: 'local', cluster: cluster.id } as const) : null;
+  return { name: cluster.name, ref, cluster, endpoints: endpointsOf(cluster), tls, user, password };
+}
+
+function ofSaved(saved: RemoteConnection, { password, ...flags }: Flags): Choice {
+  const { id, name, endpoints, tls, roundTripMs } = saved;
+  const user = flags.user ?? saved.user;
+  const signsIn = user === null || (user === saved.user && password === null && saved.hasPassword);
+  const ref = signsIn ? ({ kind: 'remote', id } as const) : null;
+  return { name, ref, cluster: null, endpoints, tls, roundTripMs, user, password };
+}

@@ -1,0 +1,58 @@
+import { delimiter, dirname } from 'node:path';
+import { foreignVariables } from '@shared/etcd/variables';
+import { isRunning } from '@shared/local/running';
+import { withEngine } from '../../src-main/control/client';
+import { t } from '../../src-renderer/i18n/text';
+import type { Run } from '../frame/action';
+import { FINE } from '../frame/exit';
+import { texts } from '../texts/index';
+import { refuseStopped } from './choose-cluster';
+import { chooseConnection } from './choose-connection';
+import { readFlags } from './connection-flags';
+import type { ConnectionOptions } from './connection-options';
+import { shellLines, usersShell } from './shell-syntax';
+import { connect, knownTo } from './with-connection';
+import type { Shell } from './words';
+
+interface Options extends ConnectionOptions {
+  readonly shell?: Shell;
+}
+
+/** Prints a password only if the user gave it. Otherwise etcdctl asks for it. */
+export const env: Run<Options> = async ({ options, output, signal }) => {
+  const { password, variables, etcdctl, notes } = await withEngine(async (engine) => {
+    const known = await knownTo(engine, signal);
+    // The variables are what this command replaces, so they do not keep a shell from a cluster that has started since.
+    const isLocal = options.endpoints === undefined && known.clusters.some(isRunning);
+    const choice = chooseConnection(
+      known,
+      options,
+      readFlags(options, isLocal ? {} : process.env),
+      process.env,
+    );
+    if (choice.cluster) refuseStopped(choice.cluster);
+    const connection = await connect(engine, choice, signal);
+    const found = await engine.etcdctl.environment({ connection }, { signal });
+    return { ...found, password: choice.user === null ? null : choice.password };
+  });
+  const all = {
+    ...variables,
+    ...(password !== null && { ETCDCTL_PASSWORD: password }),
+    ...pathTo(etcdctl),
+  };
+  const stale = foreignVariables(all).filter((name) => name in process.env);
+  const shell = options.shell ?? usersShell(process.env, process.platform);
+  await output.result({ variables: all, unset: stale }, () => shellLines(shell, all, stale).join('\n'));
+  for (const note of notes) {
+    if (note.kind === 'missing') output.note(texts.clusters.env.noEtcdctl);
+    if (note.kind === 'serverName') output.note(t('terminal.note.serverName', note));
+  }
+  return FINE;
+};
+
+/** An etcdctl that Quorate has downloaded is on no PATH. */
+function pathTo(etcdctl: string | null): { PATH?: string } {
+  const folders = process.env['PATH']?.split(delimiter) ?? [];
+  if (etcdctl === null || folders.includes(dirname(etcdctl))) return {};
+  return { PATH: [dirname(etcdctl), ...folders].join(delimiter) };
+}

@@ -1,0 +1,79 @@
+import { type Cluster, clusterName, defaultTuning, MAX_NAME_LENGTH, MAX_NODES } from '@shared/contract/local';
+import { withoutRemoved } from '@shared/contract/nodes';
+import { DEFAULT_SIZE } from '@shared/local/defaults';
+import { isAlive } from '@shared/local/running';
+import * as v from 'valibot';
+import { type EngineClient, withEngine } from '../../src-main/control/client';
+import { failureOf } from '../../src-renderer/rpc/failure';
+import type { Invocation, Run } from '../frame/action';
+import { CommandError, FINDING, FINE } from '../frame/exit';
+import { texts } from '../texts/index';
+import { type ClusterOptions, named } from './choose-cluster';
+import { obtainEtcd, runsEtcd } from './choose-etcd';
+import { clustersOf, until } from './live';
+import { settle } from './settle';
+import { failedNodes, storyOf } from './story';
+import { endpointsOf, hasQuorum, summaryOf } from './summary';
+import { DEFAULT_NAME } from './words';
+
+const words = texts.clusters.up;
+
+interface Options extends ClusterOptions {
+  readonly nodes?: number;
+  readonly etcd?: string;
+}
+
+export const up: Run<Options> = async (invocation) => {
+  const { options, output } = invocation;
+  const { name = DEFAULT_NAME, nodes = DEFAULT_SIZE } = options;
+  if (nodes < 1 || nodes > MAX_NODES) throw new CommandError('USAGE', words.badSize(MAX_NODES));
+  if (!v.safeParse(clusterName, name).success)
+    throw new CommandError('USAGE', words.badName(MAX_NAME_LENGTH));
+
+  const observed = await withEngine(async (engine) => {
+    await bringUp(engine, name, invocation).catch((error: unknown) => {
+      // Another `up` came first.
+      const code = failureOf(error)?.code;
+      if (code !== 'NAME_TAKEN' && code !== 'BUSY') throw error;
+      return bringUp(engine, name, invocation);
+    });
+    return settle(engine, name, invocation);
+  });
+  const { cluster, report } = observed;
+  const endpoints = endpointsOf(cluster);
+  const isUp = hasQuorum(report.health) && failedNodes(cluster).length === 0;
+  await output.result({ ...summaryOf(cluster.name, cluster, report), version: cluster.version }, () =>
+    [
+      ...(isUp ? [words.isUp(cluster.name, endpoints.length, cluster.version)] : []),
+      ...storyOf(observed),
+      words.endpoints(endpoints),
+    ].join('\n'),
+  );
+  return isUp ? FINE : FINDING;
+};
+
+/** Creates the cluster, or starts those of its nodes that are down. */
+async function bringUp(engine: EngineClient, name: string, invocation: Invocation<Options>): Promise<void> {
+  const { options, output, signal } = invocation;
+  const { clusters } = await until(clustersOf(engine), (now) => !named(now.clusters, name)?.busy, signal);
+  const known = named(clusters, name);
+  if (known) await refuseOtherFlags(engine, known, options);
+  const etcdPath = known ? known.etcdPath : await obtainEtcd(engine, options.etcd, invocation);
+  output.progress(words.starting(name));
+  const size = options.nodes ?? DEFAULT_SIZE;
+  const cluster =
+    known?.id ??
+    (await engine.local.create({ name, size, etcdPath, tuning: defaultTuning, firstPort: null })).cluster;
+  if (!known?.keepRunning) await engine.local.setKeepRunning({ cluster, keep: true });
+  if (known && !withoutRemoved(known.nodes).every(isAlive)) await engine.local.start({ cluster });
+}
+
+async function refuseOtherFlags(engine: EngineClient, cluster: Cluster, options: Options): Promise<void> {
+  const { name, version, etcdPath } = cluster;
+  const size = withoutRemoved(cluster.nodes).length;
+  const { nodes = size, etcd } = options;
+  const refusal = (what: string) => new CommandError('CLUSTER_DIFFERS', what, words.otherNext(name));
+  if (nodes !== size) throw refusal(words.otherSize(name, size, nodes));
+  if (etcd !== undefined && !(await runsEtcd(engine, cluster, etcd)))
+    throw refusal(words.otherEtcd(name, `${version} (${etcdPath})`, etcd));
+}
