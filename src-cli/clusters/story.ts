@@ -1,9 +1,10 @@
 import type { Cluster } from '@shared/contract/local';
-import { isDownOnPurpose, isAlive } from '@shared/local/running';
+import { losingNodes } from '@shared/local/losing-data';
+import { isAlive, isDownOnPurpose } from '@shared/local/running';
 import { explanationOf } from '../../src-renderer/areas/local/node/node-text';
 import { storyWords } from '../../src-renderer/areas/local/story-words';
 import { failureSentence } from '../../src-renderer/i18n/failure-text';
-import { inTurn } from '../../src-renderer/i18n/list';
+import { formatList, inTurn } from '../../src-renderer/i18n/list';
 import { t } from '../../src-renderer/i18n/text';
 import { headlineWords } from '../../src-renderer/words/headline';
 import { texts } from '../texts/index';
@@ -12,10 +13,12 @@ import type { Observed } from './settle';
 /** What the window says above the ring of a local cluster, and why nodes have failed. */
 export function storyOf({ cluster, report }: Observed, isNews = false): string[] {
   const { headline } = report.health;
+  const losing = formatList(losingNodes(cluster.nodes));
   return [
     // The window's words for it ask the user to select a node.
     headline.kind === 'fallen' ? texts.clusters.fallen : headlineWords(headline, isNews).text,
     ...storyWords(cluster, report).map(({ text }) => text),
+    ...(losing ? [t('local.losingData.title', { nodes: losing })] : []),
     ...failedNodes(cluster).map((node) => `${node.name}: ${whyFailed(node, cluster)}`),
   ];
 }

@@ -97,7 +97,7 @@ it('down keeps a node that runs on deleted files, unless it is forced', async ()
   const [{ folder } = { folder: '' }] = (await json('ls')).clusters;
   await quorate('pause', 'n1');
   await rm(join(folder, 'n1', 'data'), { recursive: true });
-  await until('the loss is seen', async () => (await quorate('status')).stdout.includes('were deleted'));
+  await until('the loss is seen', async () => (await quorate('status')).stdout.includes('was deleted'));
   for (const args of [['down'], ['kill', 'n1']])
     expect(await quorate(...args)).toMatchObject({ code: 2, stderr: expect.stringContaining('--force') });
   expect((await quorate('down', '--force')).code).toBe(0);
