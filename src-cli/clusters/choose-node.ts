@@ -7,7 +7,7 @@ import { leaderOf, type NodeView, viewNodes } from '../../src-renderer/members/n
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
 import { namesOf } from './choose-cluster';
-import type { Verb } from './words';
+import { bringsBack, type Verb } from './words';
 
 const { choose, fault } = texts.clusters;
 
@@ -36,7 +36,7 @@ export function chooseNode(
     );
   }
   const views = viewNodes(cluster, report).filter(({ node }) => !node.isRemoved);
-  if (verb === 'start' || verb === 'resume') {
+  if (bringsBack(verb)) {
     const away = views.filter(({ node }) => isOpenTo(verb, node));
     const leader = formerLeader(away, report);
     const found = target === 'leader' ? leader : away.findLast((view) => view !== leader);

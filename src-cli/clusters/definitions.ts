@@ -3,7 +3,7 @@ import { Argument, type Command, InvalidArgumentError, Option } from 'commander'
 import { onDemand } from '../frame/action';
 import { texts } from '../texts/index';
 import { addConnectionOptions } from './connection-options';
-import { DEFAULT_NAME, SHELLS, VERBS } from './words';
+import { bringsBack, DEFAULT_NAME, SHELLS, VERBS } from './words';
 
 const { help } = texts.clusters;
 
@@ -43,7 +43,7 @@ export function addClusterCommands(program: Command): void {
   program.commandsGroup(help.faults);
   for (const verb of VERBS) {
     const command = local(verb, help[verb])
-      .argument('<node>', verb === 'start' || verb === 'resume' ? help.nodeToBringBack : help.node)
+      .argument('<node>', bringsBack(verb) ? help.nodeToBringBack : help.node)
       .action(onDemand(async () => (await import('./faults')).onNode(verb)));
     if (verb === 'kill' || verb === 'stop') command.option('--force', help.force);
   }

@@ -14,7 +14,7 @@ import { current, membersOf } from './live';
 import { canElect, type Observed, settle } from './settle';
 import { failedNodes, storyOf } from './story';
 import { hasQuorum, summaryOf } from './summary';
-import type { Verb } from './words';
+import { bringsBack, type Verb } from './words';
 
 const { fault, choose } = texts.clusters;
 
@@ -26,6 +26,8 @@ interface Options extends ClusterOptions {
 interface Done {
   readonly text: string;
   readonly node?: string;
+  /** Whether it took the node away. */
+  readonly isLoss?: boolean;
 }
 
 type Act = (engine: EngineClient, cluster: Cluster, report: MembersReport) => Promise<Done>;
@@ -52,7 +54,7 @@ export function onNode(verb: Verb): Run<Options> {
       if ((verb === 'kill' || verb === 'stop') && !invocation.options.force)
         refuseLastCopies(cluster, [node.name]);
       await CALLS[verb](engine, { cluster: cluster.id, node: node.name });
-      return { text: fault[verb](node.name), node: node.name };
+      return { text: fault[verb](node.name), node: node.name, isLoss: !bringsBack(verb) };
     });
 }
 
@@ -98,16 +100,15 @@ async function actAndTell(invocation: Invocation<Options>, act: Act): Promise<nu
   const { cluster, report } = after;
   const isNews = report.health.leader?.term !== termBefore;
   await output.result({ ...summaryOf(cluster.name, cluster, report), node: done.node }, () =>
-    [...(isNews && tellsLossOf(after, done.node) ? [] : [done.text]), ...storyOf(after, isNews)].join('\n'),
+    [...(isNews && tellsLossOf(after, done) ? [] : [done.text]), ...storyOf(after, isNews)].join('\n'),
   );
   const hasFailed = failedNodes(cluster).some(({ name }) => name === done.node);
   return hasFailed || (canElect(cluster, report.health) && !hasQuorum(report.health)) ? FINDING : FINE;
 }
 
 /** Whether the headline itself says what happened to the node. */
-function tellsLossOf({ report }: Observed, node: string | undefined): boolean {
+function tellsLossOf({ report }: Observed, { node, isLoss }: Done): boolean {
   const { headline } = report.health;
-  if (headline.kind === 'elected' && headline.isSettled) return false;
   const loss = 'lost' in headline ? headline.lost : 'cause' in headline ? headline.cause : null;
-  return loss !== null && loss.node === node && loss.how !== 'unknown';
+  return isLoss === true && loss !== null && loss.node === node && loss.how !== 'unknown';
 }

@@ -5,5 +5,9 @@ export const DEFAULT_NAME = 'default';
 export const VERBS = ['kill', 'pause', 'resume', 'stop', 'start', 'cut-off'] as const;
 export type Verb = (typeof VERBS)[number];
 
+export function bringsBack(verb: Verb | undefined): verb is 'start' | 'resume' {
+  return verb === 'start' || verb === 'resume';
+}
+
 export const SHELLS = ['sh', 'bash', 'zsh', 'fish', 'tcsh', 'powershell', 'cmd'] as const;
 export type Shell = (typeof SHELLS)[number];
