@@ -6,7 +6,11 @@
 /** The engine's areas: what a user would call a capability. */
 const AREAS =
   'app|settings|toolchain|local|connections|members|logs|raft|keys|values|watch|leases|etcdctl|terminal|workload|timeline|patterns|drills|jobs';
-const HOSTS = 'desktop|serve';
+const HOSTS = 'desktop|serve|background';
+/** What the hosts share: their start, and the control socket. */
+const HOSTING = 'hosting|control';
+/** The commands that run an engine, or a part of one, in their own process. */
+const WITH_ENGINE = 'serve|drill|explain';
 
 /** The window's shared layer: the folders that several areas use. */
 const SHARED_LAYER =
@@ -78,15 +82,41 @@ module.exports = {
       name: 'engine-knows-no-host',
       comment: 'Hosts start the engine. What it must know of its host is handed to it.',
       severity: 'error',
-      from: { path: '^src-main/', pathNot: `^src-main/(${HOSTS})/` },
-      to: { path: `^src-main/(${HOSTS})/` },
+      from: { path: '^src-main/', pathNot: `^src-main/(${HOSTS}|${HOSTING})/` },
+      to: { path: `^src-main/(${HOSTS}|${HOSTING})/` },
     },
     {
       name: 'hosts-apart',
-      comment: 'Each host stands alone: what both need belongs to the engine.',
+      comment: 'Each host stands alone: what several need belongs to hosting/.',
       severity: 'error',
-      from: { path: `^src-main/(${HOSTS})/` },
+      from: { path: `^src-main/(${HOSTS}|${HOSTING})/` },
       to: { path: `^src-main/(${HOSTS})/`, pathNot: '^src-main/$1/' },
+    },
+    {
+      name: 'nothing-knows-the-command',
+      comment: 'The command line is a client, like the window.',
+      severity: 'error',
+      from: { path: '^src-(main|renderer|shared)/' },
+      to: { path: '^src-cli/' },
+    },
+    {
+      name: 'commands-are-clients',
+      comment:
+        'A command asks the running engine through the contract. Loading the engine would slow its start.',
+      severity: 'error',
+      from: { path: '^src-cli/', pathNot: `(^src-cli/(${WITH_ENGINE})/|\\.test\\.ts$)` },
+      to: {
+        path: '^src-main/',
+        pathNot: '^src-main/(base/|control/|drills/built-in\\.ts$)',
+        dependencyTypesNot: ['type-only'],
+      },
+    },
+    {
+      name: 'commands-share-only-words',
+      comment: 'A command says what the window says, with the same code. That code must need no page.',
+      severity: 'error',
+      from: { path: '^src-cli/' },
+      to: { path: `(\\.vue$|^src-renderer/rpc/engine\\.ts$|${npm('pinia|@lucide/vue')})`, reachable: true },
     },
     {
       name: 'base-knows-nothing-else',
@@ -196,7 +226,7 @@ module.exports = {
         'What says a text takes `t` from i18n/: it knows the keys, so that one that does not exist does not compile.',
       severity: 'error',
       from: { pathNot: '^src-renderer/i18n/' },
-      to: { path: npm('vue-i18n') },
+      to: { path: npm('@intlify/core-base') },
     },
     {
       name: 'languages-in-one-place',
@@ -209,7 +239,7 @@ module.exports = {
       name: 'orpc-at-the-seam-only',
       comment: 'oRPC 2 will rename things: contract, rpc and the two transports are all that must follow.',
       severity: 'error',
-      from: { pathNot: `^(src-shared/contract|src-main/rpc|src-renderer/rpc|src-main/(${HOSTS}))/` },
+      from: { pathNot: `^(src-shared/contract|src-main/rpc|src-renderer/rpc|src-main/(${HOSTS}|control))/` },
       to: { path: npm('@orpc/[^/]+') },
     },
   ],

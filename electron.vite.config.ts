@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import { defineConfig } from 'electron-vite';
@@ -21,6 +20,8 @@ export default defineConfig({
     resolve: { alias: shared },
     // Where "Check for updates" asks.
     define: { 'process.env.QUORATE_RELEASES_URL': JSON.stringify(process.env['QUORATE_RELEASES_URL'] ?? '') },
+    // Vite sets this for pages only. Without it, libraries keep their checks for development.
+    define: { 'process.env.NODE_ENV': '"production"' },
     plugins: [{ name: 'helpers', writeBundle: buildHelpers }],
     build: {
       target: 'node20',
@@ -28,14 +29,10 @@ export default defineConfig({
       rolldownOptions: {
         input: {
           desktop: resolve('src-main/desktop/main.ts'),
-          serve: resolve('src-main/serve/main.ts'),
-          drill: resolve('src-main/serve/drill.ts'),
           'find-etcd': resolve('src-main/serve/find-etcd.ts'),
           'install-etcd': resolve('src-main/serve/install-etcd.ts'),
-          ...(existsSync('src-cli/main.ts') && { cli: resolve('src-cli/main.ts') }),
-          ...(existsSync('src-main/background/main.ts') && {
-            background: resolve('src-main/background/main.ts'),
-          }),
+          cli: resolve('src-cli/main.ts'),
+          background: resolve('src-main/background/main.ts'),
         },
         external: ['electron', 'bufferutil', 'utf-8-validate', '@lydell/node-pty'],
         output: {

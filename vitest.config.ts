@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { posix, resolve, sep } from 'node:path';
 import { defineConfig, type UserWorkspaceConfig } from 'vitest/config';
 import type { ProjectConfig } from 'vitest/node';
+import { mayInstallPackages } from './scripts/steps/system.mjs';
 import { isLongRun } from './test/support/matrix';
 import { vueWithVisibleText } from './visible-templates';
 
@@ -20,7 +21,7 @@ const BROWSER_ONLY = [
 /** Window tests of what Electron does in its own way. CI repeats them in Electron; the long run repeats all. */
 const HOST_MATTERS = [
   // Starting, closing, and the transport.
-  ...['desktop/*', 'life', 'cluster', 'unsaved'],
+  ...['desktop/*', 'life', 'cluster', 'unsaved', 'shell'],
   // TLS, stored passwords, and downloads.
   ...['connections', 'toolchain'],
   // Threads, child processes and native modules.
@@ -125,6 +126,10 @@ export default defineConfig({
       withProcesses('drills', { include: DRILLS }),
       withProcesses('packages', {
         include: ['test/packages/**/*.test.ts'],
+        exclude: [
+          ...(mayInstallPackages() ? [] : ['test/packages/deb.*']),
+          ...(process.platform === 'linux' ? [] : ['test/packages/archive.*']),
+        ],
         testTimeout: 600_000,
         hookTimeout: 600_000,
       }),

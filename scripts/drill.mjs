@@ -18,7 +18,7 @@ await runMain(async () => {
     await dependencies(root);
     await build(root);
   });
-  const command = [join(root, 'out', 'main', 'drill.js'), ...process.argv.slice(2)];
+  const command = [join(root, 'out', 'main', 'cli.js'), 'drill', ...process.argv.slice(2)];
   // npm runs scripts in the project's folder; the user's paths start where they typed the command.
   const { code } = await show(process.execPath, command, { cwd: process.env.INIT_CWD ?? process.cwd() });
   return code;

@@ -1,7 +1,7 @@
 // node scripts/icons.mjs: draws the icon of the app in all sizes, from src-renderer/public/icon.svg, with a Chromium.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { chromium } from 'playwright-core';
-import { chromium as installed } from './steps/browser.mjs';
+import { chromium as installed } from '../src-cli/system/chromium.mjs';
 import { isRoot } from './steps/system.mjs';
 
 const FOLDER = 'resources/icons';

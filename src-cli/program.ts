@@ -1,7 +1,14 @@
 import { version } from '../package.json';
 import { addClusterCommands } from './clusters/definitions';
+import { addCompletion } from './completion/definition';
+import { addDrill } from './drill/definition';
+import { addExplain } from './explain/definition';
 import { newProgram, parse } from './frame/parse';
+import { addOpen } from './open/definition';
+import { addServe } from './serve/definition';
 import { texts } from './texts/index';
+
+const ABOUT_THE_PROGRAM = ['-h', '--help', '-V', '--version'];
 
 /** Runs a command line, and returns its exit code. Every start loads the definitions, so they import little. */
 export function runProgram(args: readonly string[]): Promise<number> {
@@ -13,6 +20,20 @@ export function runProgram(args: readonly string[]): Promise<number> {
       texts.program.version,
     )
     .addHelpText('after', `\n${texts.program.more}`);
+  program.commandsGroup(texts.groups.app);
+  addOpen(program);
+  addServe(program);
   addClusterCommands(program);
-  return parse(program, args);
+  program.commandsGroup(texts.groups.failures);
+  addDrill(program);
+  addExplain(program);
+  program.commandsGroup(texts.groups.shell);
+  addCompletion(program);
+  return parse(program, namesNoCommand(args) ? ['open', ...args] : args);
+}
+
+/** Commander's own default command would also take a misspelt one, and so suggest no correction. */
+function namesNoCommand(args: readonly string[]): boolean {
+  const first = args.find((arg) => arg !== '--json');
+  return first === undefined || (first.startsWith('-') && !ABOUT_THE_PROGRAM.includes(first));
 }

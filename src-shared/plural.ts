@@ -16,7 +16,7 @@ export function pluralRule(language: string): (count: number, forms: number) => 
   };
 }
 
-/** For texts outside the window, which have no vue-i18n: picks the form of "one | other" that fits a count, and fills in `{n}`. */
+/** For the hosts' texts: picks the form of "one | other" that fits a count, and fills in `{n}`. */
 export function pluralIn(language: string): (text: string, count: number) => string {
   const rule = pluralRule(language);
   return (text, count) => {

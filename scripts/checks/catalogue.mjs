@@ -87,7 +87,7 @@ export const steps = [
   tests('unit', { projects: ['unit', 'unit-mocked', 'renderer'] }),
   tests('integration', {
     projects: ['integration', 'integration-mocked', 'contract'],
-    needs: ['etcd', 'curl', 'browser'],
+    needs: ['etcd', 'curl', 'zsh', 'browser'],
     workers: WAITING,
   }),
   tests('e2e-serve', { projects: ['e2e-serve'], needs: ['etcd', 'browser'], workers: WINDOWS }),

@@ -31,6 +31,9 @@ const refused: Record<string, readonly (readonly [from: string, to: string])[]> 
     ['src-main/base/host/capabilities.ts', 'src-main/desktop/main.ts'],
   ],
   'hosts-apart': [['src-main/serve/window.ts', 'src-main/desktop/main.ts']],
+  'nothing-knows-the-command': [['src-main/serve/up.ts', 'src-cli/frame/output.ts']],
+  'commands-are-clients': [['src-cli/clusters/direct.ts', 'src-main/local/plan.ts']],
+  'commands-share-only-words': [['src-cli/clusters/page.ts', 'src-renderer/rpc/engine.ts']],
   'base-knows-nothing-else': [['src-main/base/up.ts', 'src-main/local/plan.ts']],
   'etcd-knows-no-area': [['src-main/etcd/up.ts', 'src-main/local/plan.ts']],
   'grpc-in-client-only': [
@@ -63,7 +66,7 @@ const refused: Record<string, readonly (readonly [from: string, to: string])[]> 
     ['src-renderer/ui/side.ts', 'src-renderer/words/format.ts'],
   ],
   'client-knows-no-view': [['src-renderer/rpc/up.ts', 'src-renderer/ui/button.ts']],
-  'texts-by-typed-keys-only': [['src-renderer/areas/keys/texts.ts', 'vue-i18n']],
+  'texts-by-typed-keys-only': [['src-renderer/areas/keys/texts.ts', '@intlify/core-base']],
   'languages-in-one-place': [['src-renderer/areas/keys/english.ts', 'src-renderer/i18n/en/index.ts']],
   'orpc-at-the-seam-only': [
     ['src-main/local/orpc.ts', '@orpc/server'],
@@ -75,6 +78,9 @@ const refused: Record<string, readonly (readonly [from: string, to: string])[]> 
 const allowed: readonly (readonly [from: string, to: string])[] = [
   ['src-main/desktop/main.ts', 'electron'],
   ['src-main/serve/main.ts', 'src-main/engine.ts'],
+  ['src-cli/clusters/status.ts', 'src-main/control/client.ts'],
+  ['src-cli/clusters/words.ts', 'src-renderer/words/format.ts'],
+  ['src-cli/drill/drill.ts', 'src-main/drills/drill.ts'],
   ['src-main/rpc/implementer.ts', '@orpc/server'],
   ['src-main/local/area.ts', 'src-main/rpc/streams.ts'],
   ['src-main/local/watch.ts', 'src-main/members/observer.ts'],
@@ -85,11 +91,18 @@ const allowed: readonly (readonly [from: string, to: string])[] = [
   ['src-renderer/areas/keys/tree/row.ts', 'src-renderer/words/format.ts'],
   ['src-renderer/shell/frame.ts', 'src-renderer/areas/keys/view.ts'],
   ['src-renderer/ui/texts.ts', 'src-renderer/i18n/text.ts'],
-  ['src-renderer/i18n/text.ts', 'vue-i18n'],
+  ['src-renderer/i18n/text.ts', '@intlify/core-base'],
   ['src-renderer/i18n/language.ts', 'src-renderer/i18n/en/index.ts'],
 ];
 
-const PACKAGES = ['electron', 'reka-ui', 'vue-i18n', '@grpc/grpc-js', '@orpc/server', '@orpc/client'];
+const PACKAGES = [
+  'electron',
+  'reka-ui',
+  '@intlify/core-base',
+  '@grpc/grpc-js',
+  '@orpc/server',
+  '@orpc/client',
+];
 
 let folder = '';
 let violations: { rule: string; from: string }[] = [];
@@ -146,7 +159,7 @@ async function write(path: string, text: string): Promise<void> {
 }
 
 async function look(): Promise<{ rule: string; from: string }[]> {
-  const { output } = await cruise(['src-shared', 'src-main', 'src-renderer'], {
+  const { output } = await cruise(['src-cli', 'src-shared', 'src-main', 'src-renderer'], {
     ...options,
     baseDir: folder,
     ruleSet: { forbidden },

@@ -1,12 +1,12 @@
-import { chromium } from '../steps/browser.mjs';
-import { displayProblem } from '../steps/display.mjs';
-import { onPath } from '../steps/programs.mjs';
+import { chromium } from '../../src-cli/system/chromium.mjs';
+import { displayProblem } from '../../src-cli/system/display.mjs';
+import { onPath } from '../../src-cli/system/programs.mjs';
 import { StepFailed, timed } from '../steps/say.mjs';
 import { installCommand, installPackages, mayInstallPackages } from '../steps/system.mjs';
 
 /**
  * What some tests need of the system: whether it is there, Debian's packages for it, and how else to get it.
- * @type {Record<'etcd' | 'curl' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
+ * @type {Record<'etcd' | 'curl' | 'zsh' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
  */
 const needs = {
   etcd: {
@@ -15,6 +15,7 @@ const needs = {
     elsewhere: 'put etcd and etcdctl on PATH (macOS: brew install etcd)',
   },
   curl: { there: () => has('curl'), packages: ['curl'], elsewhere: 'install curl' },
+  zsh: { there: () => has('zsh'), packages: ['zsh'], elsewhere: 'install zsh' },
   browser: {
     there: () => chromium() !== null,
     packages: ['chromium'],

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { onPath } from './programs.mjs';
+import { onPath } from '../../src-cli/system/programs.mjs';
 import { run } from './process.mjs';
 import { say, timed } from './say.mjs';
 import { installPackages, mayInstallPackages } from './system.mjs';

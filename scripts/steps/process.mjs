@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
-import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 
 /** How many lines of output are kept to explain a failure. */
@@ -45,29 +44,20 @@ export function run(command, args, { signal, background = false, ...options } = 
 }
 
 /**
- * Runs a command that the user sees. `onOutput` and `onError` see what it writes on the way through; lines of its
- * standard error that match `hidden` are seen by `onError` alone. `group`: it is a script that hands no signals on,
- * so all that it runs is told.
+ * Runs a command that the user sees. `group`: it is a script that hands no signals on, so all that it runs is told.
  * @param {string} command @param {string[]} args
- * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, onOutput?: (text: string) => void, onError?: (text: string) => void, hidden?: RegExp, group?: boolean }} [options]
- * @returns {Promise<{ code: number, told: boolean }>} its exit code (127 when it could not be started), and whether
- * it had been told to end
+ * @param {{ cwd?: string, env?: NodeJS.ProcessEnv, group?: boolean }} [options]
+ * @returns {Promise<{ code: number }>} its exit code (127 when it could not be started)
  */
-export function show(command, args, { onOutput, onError, hidden, group = false, ...options } = {}) {
+export function show(command, args, { group = false, ...options } = {}) {
   return new Promise((resolve) => {
-    const child = spawn(command, args, {
-      ...options,
-      detached: ownGroup,
-      stdio: ['inherit', onOutput ? 'pipe' : 'inherit', onError ? 'pipe' : 'inherit'],
-    });
+    const child = spawn(command, args, { ...options, detached: ownGroup, stdio: 'inherit' });
     const { release } = forwardSignals(child, group);
-    const end = (/** @type {number} */ code) => resolve({ code, told: release() });
-    if (onOutput) through(child.stdout, process.stdout, onOutput);
-    if (onError) through(child.stderr, process.stderr, onError, hidden);
-    child.once('error', (error) => {
-      onError?.(error.message);
-      end(127);
-    });
+    const end = (/** @type {number} */ code) => {
+      release();
+      resolve({ code });
+    };
+    child.once('error', () => end(127));
     child.once('close', (code, signal) => end(exitCode(code, signal)));
   });
 }
@@ -88,19 +78,6 @@ function exitCode(/** @type {number | null} */ code, /** @type {NodeJS.Signals |
   return code ?? 128 + (signal ? constants.signals[signal] : 0);
 }
 
-function through(
-  /** @type {import('node:stream').Readable | null} */ from,
-  /** @type {NodeJS.WriteStream} */ to,
-  /** @type {(text: string) => void} */ listener,
-  /** @type {RegExp | undefined} */ hidden,
-) {
-  if (!from) return;
-  createInterface({ input: from, crlfDelay: Infinity }).on('line', (line) => {
-    if (!hidden?.test(line)) to.write(`${line}\n`);
-    listener(`${line}\n`);
-  });
-}
-
 /**
  * The terminal sends its signals to every process of its group, and npm passes them on as well. A child in its own
  * group gets each once, from us. On Windows signals cannot be passed on, and the console informs all processes.
@@ -116,7 +93,7 @@ const PARENT_CHECK_MS = 500;
  * Passes signals that would end this process on to the child, and waits until the child has ended by itself. So
  * nothing is orphaned, and a cluster is stopped cleanly. A hang-up (the terminal was closed) is passed on as
  * SIGTERM.
- * @returns {{ release: () => boolean }} `release` stops this, and returns whether the child was told to end
+ * @returns {{ release: () => void }} `release` stops this
  */
 function forwardSignals(/** @type {import('node:child_process').ChildProcess} */ child, group = false) {
   const signals = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']);
@@ -132,7 +109,6 @@ function forwardSignals(/** @type {import('node:child_process').ChildProcess} */
   const release = () => {
     clearInterval(watch);
     for (const signal of signals) process.off(signal, forward);
-    return last > -Infinity;
   };
   return { release };
 }

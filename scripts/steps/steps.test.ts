@@ -8,12 +8,10 @@ import type { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { fingerprint } from './build.mjs';
 import { outOfDate } from './dependencies.mjs';
-import { displayProblem, x11 } from './display.mjs';
 import { installedElectron } from './electron.mjs';
 import { alone } from './lock.mjs';
 import { checkNode } from './node-version.mjs';
 import { run } from './process.mjs';
-import { addressIn } from './serve.mjs';
 
 let folder = '';
 beforeEach(() => {
@@ -29,7 +27,7 @@ function file(path: string, content: unknown, mode = 0o644): string {
 }
 
 describe("Node's version", () => {
-  it.each(['20.19.0', '20.20.2', '22.0.0', '24.3.1'])('%s will do', (version) => {
+  it.each(['20.19.0', '20.20.2', '22.12.0', '24.3.1'])('%s will do', (version) => {
     expect(() => checkNode(version)).not.toThrow();
   });
   it.each(['18.20.4', '20.18.3'])('%s is refused, with what to do', (version) => {
@@ -198,29 +196,6 @@ describe('an etcd', () => {
   );
 });
 
-describe('a display', () => {
-  it('is missing when no variable names one', async () => {
-    expect(await displayProblem({}, 'linux')).toContain('there is no display');
-  });
-  it('must answer: a variable outlives its display easily', async () => {
-    expect(await displayProblem({ DISPLAY: 'localhost:59400' }, 'linux')).toContain('does not answer');
-    expect(await displayProblem({ WAYLAND_DISPLAY: join(folder, 'wayland-0') }, 'linux')).toContain(
-      'does not answer',
-    );
-  });
-  it('is always there on macOS and Windows', async () => {
-    expect(await displayProblem({}, 'darwin')).toBeNull();
-  });
-  it.each([
-    [':0', [{ path: '/tmp/.X11-unix/X0' }, { path: '\0/tmp/.X11-unix/X0' }]],
-    ['localhost:10.0', [{ host: 'localhost', port: 6010 }]],
-    [undefined, []],
-    ['nonsense', []],
-  ])('%s is found where it listens', (display, targets) => {
-    expect(x11(display)).toEqual(targets);
-  });
-});
-
 describe("Electron's runtime", () => {
   it('is the one that ELECTRON_OVERRIDE_DIST_PATH names', () => {
     const executable = file('runtime/electron', '', 0o755);
@@ -240,15 +215,5 @@ describe("Electron's runtime", () => {
     expect(installedElectron(folder, {})).toHaveProperty('problem');
     file('node_modules/electron/dist/version', 'v45.4.1');
     expect(installedElectron(folder, {})).toHaveProperty('executable');
-  });
-});
-
-describe('the headless host', () => {
-  it('has printed its address when the line is whole', () => {
-    expect(addressIn('http://127.0.0.1:4000/?token=abc')).toBeNull();
-    expect(addressIn('Quorate: http://127.0.0.1:4000/?token=abc\n')).toBe('http://127.0.0.1:4000/?token=abc');
-    expect(addressIn('{"url":"http://127.0.0.1:4000/?token=abc"}\n')).toBe(
-      'http://127.0.0.1:4000/?token=abc',
-    );
   });
 });

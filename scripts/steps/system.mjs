@@ -1,4 +1,4 @@
-import { onPath } from './programs.mjs';
+import { onPath } from '../../src-cli/system/programs.mjs';
 import { run } from './process.mjs';
 
 export const isRoot = process.getuid?.() === 0;

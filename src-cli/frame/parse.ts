@@ -8,6 +8,7 @@ export function newProgram(name: string): Command {
   return new Command(name)
     .enablePositionalOptions()
     .helpOption('-h, --help', texts.program.help)
+    .helpCommand(false)
     .configureOutput({ outputError: () => undefined })
     .exitOverride();
 }

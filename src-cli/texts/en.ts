@@ -1,8 +1,43 @@
 import { clusters } from './en-clusters';
+import { drill } from './en-drill';
+import { open, serve } from './en-hosts';
 
 /** The command's texts in English: each other language has the same names. */
 export const en = {
   clusters,
+  drill,
+  open,
+  serve,
+
+  groups: { app: 'The app:', failures: 'Studying failures:', shell: 'The shell:' },
+
+  explain: {
+    description: 'tell the story of the elections in etcd’s logs, or in a recording',
+    files: 'logs of one cluster, plain or gzipped; without any, or for “-”, standard input',
+    examples: `Examples:
+  quorate explain n1.log n2.log n3.log
+  journalctl -u etcd --no-pager | quorate explain`,
+    nothing: 'There are no logs to read.',
+    nameLogs: 'Name the logs’ files, or pipe them in.',
+    notFound: (path: string) => `There is no file “${path}”.`,
+    isFolder: (path: string) => `“${path}” is a folder.`,
+    nameFilesIn: (path: string) => `Name the logs in it, as in “${path.replace(/\/$/, '')}/*.log”.`,
+    stdin: 'stdin',
+    reading: (name: string) => `Reading ${name}…`,
+    working: 'Looking for elections…',
+    head: (name: string, from: string, to: string, zone: string) =>
+      `${name}: from ${from} to ${to} (${zone})`,
+    story: (at: string, title: string) => `${at}  ${title}`,
+    noStory: 'No election, loss of quorum or cut-off node shows in this time.',
+  },
+
+  completion: {
+    description: 'print the script that completes commands in a shell',
+    shell: 'the shell',
+    examples: `Add one line to your shell’s start-up file:
+  ~/.bashrc                  eval "$(quorate completion bash)"
+  ~/.zshrc, after compinit   eval "$(quorate completion zsh)"`,
+  },
 
   program: {
     description:
@@ -12,9 +47,10 @@ export const en = {
     json: 'print JSON, errors too',
     more: `Exit codes: 0 fine, 1 a finding or a failed promise, 2 could not run.
 
-QUORATE_DATA sets the folder where data lives. The default is ~/.local/share/quorate (or
-$XDG_DATA_HOME/quorate) on Linux, ~/Library/Application Support/Quorate on macOS, and
-%APPDATA%\\Quorate on Windows.`,
+QUORATE_DATA sets the folder where data lives. The default is
+  Linux    ~/.local/share/quorate, or $XDG_DATA_HOME/quorate
+  macOS    ~/Library/Application Support/Quorate
+  Windows  %APPDATA%\\Quorate`,
     seeHelp: (command: string) => `See “${command} --help”.`,
     unexpected: (message: string) => `Quorate met an error that it did not expect: ${message}`,
     report: 'Try again. If it happens again, report it with the output of --json.',

@@ -2,7 +2,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { builtIn, DrillLibrary } from './library';
+import { builtIn } from './built-in';
+import { DrillLibrary } from './library';
 import { readDrill } from './read-drill';
 
 const START = 'title: T\nabout: A\nsteps:\n  - title: One\n';

@@ -1,4 +1,3 @@
-/// <reference types="vite/types/importMeta.d.ts" />
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -11,19 +10,9 @@ import { readBytes } from '../base/files/regular-file';
 import { textOfFile } from '../base/files/text-file';
 import { type Live, LiveValue } from '../base/live';
 import { PRIVATE_FOLDER } from '../base/files/modes';
+import { builtIn } from './built-in';
 import { readDrill } from './read-drill';
 import { slugOf } from './slug';
-
-const files = import.meta.glob<string>('../../resources/drills/*.yaml', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
-
-/** The YAML of each drill that is built in, by its ID. The numbers of their files give the order. */
-export const builtIn: ReadonlyMap<string, string> = new Map(
-  Object.entries(files).map(([path, yaml]) => [basename(path, '.yaml').replace(/^\d+-/, ''), yaml]),
-);
 
 /** The text of a drill's file. Throws NOT_TEXT, or as `fileFailure`. */
 export async function readDrillFile(path: string): Promise<string> {

@@ -14,20 +14,9 @@ import { type Held, RefCounted } from '../base/ref-counted';
 import { orCancelled } from '../etcd/signals';
 import { Entry } from '../logs/entry';
 import type { LineSource } from '../logs/view';
-import { firstLeaderIn } from '../raft/first-leader';
-import { LogNarrator } from '../raft/log-narrator';
-import { postMortem } from './files/post-mortem';
-import {
-  type Content,
-  isRecording,
-  lineOf,
-  parseRecording,
-  readHead,
-  readRecording,
-  writeRecording,
-} from './files/recording-file';
+import { type Content, lineOf, readHead, readRecording, writeRecording } from './files/recording-file';
 import type { UploadedFile } from './files/upload';
-import { Timeline } from './timeline';
+import { importedContent, timelineOf } from './replay';
 import type { Run, Timelines } from './timelines';
 
 const EXTENSION = '.quorate';
@@ -85,10 +74,7 @@ export class Recordings implements Disposable {
 
   /** See the contract. */
   async import(files: readonly UploadedFile[], signal?: AbortSignal): Promise<Recording> {
-    const recording = files.find(({ chunks }) => isRecording(chunks));
-    if (!recording) return this.#write(await postMortem(files, signal));
-    if (files.length > 1) throw new Failure('IMPORT_REFUSED', { why: 'mixed' });
-    return this.#write(await parseRecording(recording.chunks, recording.name, signal));
+    return this.#write(await importedContent(files, signal));
   }
 
   /** Throws NOT_FOUND, CANCELLED, and as `readRecording`. */
@@ -149,13 +135,9 @@ function entriesOf(log: LineSource): readonly Entry[] {
 }
 
 async function runOf(path: string, signal: AbortSignal): Promise<Run> {
-  const { head, moments, samples, outages, lines } = await readRecording(path, signal);
-  const timeline =
-    head.origin.kind === 'logs'
-      ? new Timeline(head.to, () => new LogNarrator(firstLeaderIn(moments)))
-      : new Timeline(head.to);
-  await eachInSlices(signal, moments, (moment) => timeline.add(moment));
-  timeline.addClients({ samples, outages });
+  const content = await readRecording(path, signal);
+  const timeline = await timelineOf(content, signal);
+  const { lines } = content;
   const entry = (seq: number) => {
     const line = lines[seq];
     return (

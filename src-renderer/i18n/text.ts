@@ -1,7 +1,14 @@
+import {
+  compile,
+  createCoreContext,
+  number,
+  registerMessageCompiler,
+  resolveValue,
+  translate,
+} from '@intlify/core-base';
 import type { Leaves } from '@shared/language';
 import { pluralRule } from '@shared/plural';
 import { shown } from '@shared/visible-text';
-import { createI18n } from 'vue-i18n';
 import { language, type Texts, texts } from './language';
 
 /** The path of a text, such as `keys.tree.folder`. */
@@ -23,12 +30,15 @@ export interface Words {
   readonly named: Named;
 }
 
-const { t: translate, n: figure } = createI18n({
-  legacy: false,
+registerMessageCompiler(compile);
+
+/** The core of vue-i18n. The command line says these texts too, and must not load Vue for them. */
+const context = createCoreContext({
   locale: language,
   messages: { [language]: texts },
   pluralRules: { [language]: pluralRule(language) },
-}).global;
+  messageResolver: resolveValue,
+});
 
 /**
  * The text of a key in the window's language. A key that does not exist does not compile; one that is put together in a
@@ -40,16 +50,18 @@ const { t: translate, n: figure } = createI18n({
 export function t(key: TextKey, named?: Named, count?: number): string {
   if (named === undefined && count === undefined) return plain(key);
   const visible = shownAll(named ?? {});
-  return count === undefined
-    ? translate(key, visible)
-    : translate(key, { n: figure(count), ...visible }, count);
+  return String(
+    count === undefined
+      ? translate(context, key, visible)
+      : translate(context, key, { n: number(context, count), ...visible }, count),
+  );
 }
 
 /** Kept, because drawing a row of a list must cost no lookup of its words: they took a tenth of a busy log's time. */
 const kept = new Map<TextKey, string>();
 
 function plain(key: TextKey): string {
-  const text = kept.get(key) ?? translate(key);
+  const text = kept.get(key) ?? String(translate(context, key));
   kept.set(key, text);
   return text;
 }

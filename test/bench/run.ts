@@ -2,6 +2,7 @@
 const benches: Readonly<Record<string, () => Promise<void>>> = {
   start: async () => (await import('./start')).start(),
   bootstrap: async () => (await import('./bootstrap')).bootstrap(),
+  cli: async () => (await import('./cli')).cli(),
   failover: async () => (await import('./failover')).failover(),
   idle: async () => (await import('./idle')).idle(),
   kills: async () => (await import('./kills')).kills(),

@@ -25,7 +25,7 @@ afterEach(async () => {
 });
 
 function drill(...args: readonly string[]) {
-  const child = spawn(process.execPath, [resolve('out/main/drill.js'), ...args], {
+  const child = spawn(process.execPath, [resolve('out/main/cli.js'), 'drill', ...args], {
     cwd: home.folder,
     env: home.env(),
   });

@@ -2,9 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, lstatSync } from 'node:fs';
 import { chmod, mkdir, mkdtemp, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join, resolve } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { defaultTuning } from '@shared/contract/local';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { CLI } from '../support/cli';
 import { firstEtcd, startCluster } from '../support/etcd/etcd';
 import { putAll } from '../support/etcd/put-all';
 import { until } from '../support/until';
@@ -12,7 +13,6 @@ import { clientOver, pageSocket, session } from './transports';
 
 /** With the etcd of the tests. */
 const path = [firstEtcd().folder, process.env['PATH'] ?? ''].join(delimiter);
-const SERVE = resolve('out/main/serve.js');
 
 let data = '';
 const children: ChildProcess[] = [];
@@ -25,10 +25,11 @@ afterEach(async () => {
   await rm(join(data, '..'), { recursive: true, force: true, maxRetries: 5 });
 });
 
-/** The built headless host, as `npm start -- --serve` runs it. */
-const host = (...args: string[]) => hostBy(process.execPath, [SERVE, ...args]);
+/** The built headless host, as `quorate serve` runs it. */
+const host = (...args: string[]) => hostBy(process.execPath, [CLI, 'serve', ...args]);
 /** No file can take a single byte. */
-const hostOnFullDisk = () => hostBy('sh', ['-c', 'ulimit -f 0; exec "$@"', 'sh', process.execPath, SERVE]);
+const hostOnFullDisk = () =>
+  hostBy('sh', ['-c', 'ulimit -f 0; exec "$@"', 'sh', process.execPath, CLI, 'serve']);
 
 function hostBy(program: string, args: readonly string[]) {
   const child = spawn(program, args, {
@@ -46,15 +47,11 @@ function hostBy(program: string, args: readonly string[]) {
   return { child, said, ended, address };
 }
 
-it('the host prints one line with its address, and one for programs when asked', async () => {
+it('the host prints its address as one line of JSON when asked', async () => {
   const running = host('--json', '--host', 'localhost');
-  const url = await running.address();
-  const lines = await until('both lines', () => {
-    const all = running.said.out.trimEnd().split('\n');
-    return all.length === 2 && running.said.out.endsWith('\n') && all;
-  });
-  expect(lines[0]).toBe(`Quorate is at ${url}`);
-  const told: unknown = JSON.parse(lines[1] ?? '');
+  await until('it prints a line', () => running.said.out.endsWith('\n'));
+  const told = JSON.parse(running.said.out) as { url: string };
+  const { url } = told;
   expect(told).toEqual({ url, port: Number(new URL(url).port), pid: running.child.pid, dataFolder: data });
   expect(new URL(url).hostname).toBe('127.0.0.1');
 });
@@ -75,11 +72,11 @@ it('each start has another name, and the preferences of the last one', async () 
   expect((await preferences.next()).value).toEqual({ dock: 'open' });
 });
 
-it('a second host on the same data folder ends with 3 and says who has it and at which address; the first goes on', async () => {
+it('a second host on the same data folder ends with 2 and says who has it and at which address; the first goes on', async () => {
   const first = host();
   const url = await first.address();
   const second = host();
-  expect(await second.ended).toBe(3);
+  expect(await second.ended).toBe(2);
   expect(second.said.out).toBe('');
   expect(second.said.err).toContain(`process ${first.child.pid ?? 0}`);
   expect(second.said.err).toContain(data);
@@ -145,7 +142,7 @@ it('with a full disk it starts, keeps a second host out, and deletes a cluster',
 
   const full = hostOnFullDisk();
   const again = await clientOver(pageSocket(await session(await full.address())));
-  expect(await host().ended).toBe(3);
+  expect(await host().ended).toBe(2);
   await again.local.remove({ cluster, typedName: 'large' });
   expect(await readdir(join(data, 'clusters'))).toEqual([]);
   full.child.kill();
@@ -219,8 +216,8 @@ it.each([
 ])('a wrong command line, %s %s, ends with 2 and says how it is used', async (...args) => {
   const refused = host(...args);
   expect(await refused.ended).toBe(2);
-  expect(refused.said.err).toContain(args[1] === '1' ? '--prot' : `${args[0]} ${args[1]}`);
-  expect(refused.said.err).toContain('Usage: serve');
+  expect(refused.said.err).toContain(args[1] === '1' ? '--prot' : `'${args[1]}'`);
+  expect(refused.said.err).toContain('quorate serve --help');
 });
 
 it('a port that is taken is said, and the folder is free again', { tags: ['long'] }, async () => {
@@ -228,7 +225,7 @@ it('a port that is taken is said, and the folder is free again', { tags: ['long'
   const { port } = new URL(await first.address());
   data = join(data, 'other');
   const second = host('--port', port);
-  expect(await second.ended).toBe(1);
+  expect(await second.ended).toBe(2);
   expect(second.said.err).toContain(`Port ${port} is in use`);
   expect(await readdir(join(data, 'lock'))).toEqual([]);
   data = join(data, '..');

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { KEY_HEADER, keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { addressForOnce } from '../../scripts/steps/serve.mjs';
+import { addressForOnce } from '../../src-cli/serve/ticket';
 import { silentLog } from '../../src-main/base/log';
 import { readStaticFiles } from '../../src-main/base/host/static-files';
 import { type RunningServer, startServer } from '../../src-main/serve/server';

@@ -6,7 +6,7 @@ import { linkOver } from '../../src-renderer/rpc/wire';
 import type { contract } from '@shared/contract/contract';
 import { keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
 import { WebSocket } from 'ws';
-import { addressForNode } from '../../scripts/steps/serve.mjs';
+import { addressForNode } from '../../src-cli/serve/ticket';
 import { silentLog } from '../../src-main/base/log';
 import { callContext } from '../../src-main/rpc/open-streams';
 import { wire as engineWire } from '../../src-main/rpc/wire';

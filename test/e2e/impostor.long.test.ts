@@ -4,7 +4,7 @@ import { greetingOf } from '@shared/session-key';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { addressForNode } from '../../scripts/steps/serve.mjs';
+import { addressForNode } from '../../src-cli/serve/ticket';
 import { launch } from '../support/app/app';
 import { TestHome } from '../support/app/home';
 import { ServedApp } from '../support/app/served-app';

@@ -7,7 +7,8 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { addressForBrowser, addressForNode } from '../../scripts/steps/serve.mjs';
+import { addressForBrowser, addressForNode } from '../../src-cli/serve/ticket';
+import { DisposableStore } from '../../src-main/base/lifecycle';
 import { aborted } from '../../src-main/base/live';
 import { ServedApp } from '../support/app/served-app';
 import { launch } from '../support/app/app';
@@ -63,7 +64,7 @@ describe('the session of the headless host', () => {
   });
 
   it('begins in a browser whose command line tells other users nothing', async () => {
-    const address = (await addressForBrowser(app.server.url, home.folder)) ?? '';
+    const address = (await addressForBrowser(app.server.url, home.folder, new DisposableStore())) ?? '';
     expect(address).toMatch(/^file:[^?#]+$/);
     expect(statSync(dirname(fileURLToPath(address))).mode & 0o077).toBe(0);
     const context = await app.browser.newContext();

@@ -1,5 +1,6 @@
 import type { FileAction } from '@shared/contract/base/reasons';
 import type { Risk } from '../host/capabilities';
+import { control } from './en-control';
 import { drill } from './en-drill';
 import { plural } from './en-story';
 
@@ -32,14 +33,9 @@ interface Locked {
 const clusters = (names: readonly string[]) =>
   `${plural('the cluster | the clusters', names.length)} ${new Intl.ListFormat('en-GB').format(names)}`;
 
-interface Running {
-  readonly ending: readonly string[];
-  readonly staying: readonly string[];
-  readonly restarting: readonly string[];
-}
-
 /** The hosts' texts in English: each other language has the same names (`HostTexts`). */
 export const en = {
+  control,
   drill,
 
   menu: {
@@ -157,42 +153,7 @@ export const en = {
     systemSays: (path: string, detail: string) =>
       `Quorate cannot use ${path}: the system says “${detail}”. Repair that, then start Quorate again; to use another ` +
       'data folder, set QUORATE_DATA.',
-    portTaken: (port: number) => `Port ${port} is in use. Choose another with --port.`,
-    addressElsewhere: (address: string) =>
-      `${address} is not an address of this machine. Choose one that is with --host, or leave it out.`,
     noPage: (folder: string) => `The window’s page is not in ${folder}. Install Quorate again.`,
-  },
-
-  /** The command line of the headless host. */
-  commandLine: {
-    usage: `Usage: serve [--port N] [--host ADDRESS] [--terminal] [--json]
-
-  --port N         listen on this port; the default is any free one
-  --host ADDRESS   listen on this IP address; the default is loopback. Without --port and --host, each start
-                   has a random name under .localhost. Another user of this machine can take over a session
-                   at an address that they know beforehand: use a new private window there.
-                   Once Quorate has ended, they can take its address: close its tabs, and do not reload them.
-                   Traffic is not encrypted: outside loopback, others in the network can read it
-  --terminal       offer the terminal: the printed address has a secret key in it, and whoever has
-                   that address has a shell
-  --json           also print the address as a line of JSON
-  -h, --help       print this help
-
-The printed address is good for as long as the server runs, in any browser. A browser that opened it keeps it in its
-profile, as any address; it is worth nothing once the server ends.
-
-QUORATE_DATA sets the folder where data lives. The default is ~/.local/share/quorate (or $XDG_DATA_HOME/quorate) on
-Linux, ~/Library/Application Support/Quorate on macOS, %APPDATA%\\Quorate on Windows.`,
-    notAPort: (port: string) => `--port ${port} is not a port`,
-    notAnAddress: (host: string) => `--host ${host} is not an IP address`,
-    at: (url: string) => `Quorate is at ${url}`,
-    howToStop: 'Press Ctrl+C to stop it.',
-    stopping: ({ ending, staying, restarting }: Running) =>
-      (ending.length === 0 ? 'Stopping Quorate…' : `Stopping Quorate and ${clusters(ending)}…`) +
-      (staying.length === 0 ? '' : ` Left running: ${clusters(staying)}.`) +
-      (restarting.length === 0
-        ? ''
-        : ` Nodes of ${clusters(restarting)} have to restart for that. One that cannot start stays down.`),
   },
 
   /** What the headless host answers to a request that gets no page. */

@@ -4,7 +4,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { electronSwitches, installedElectron } from '../../../scripts/steps/electron.mjs';
+import { installedElectron } from '../../../scripts/steps/electron.mjs';
+import { sandboxSwitches } from '../../../src-cli/system/chromium.mjs';
 import { pause } from '../../../src-main/base/live';
 import { DesktopApp } from '../../support/app/desktop-app';
 import { TestHome } from '../../support/app/home';
@@ -16,7 +17,7 @@ const run = promisify(execFile);
 function command(): { executable: string; args: readonly string[] } {
   const runtime = installedElectron(resolve('.'));
   if ('problem' in runtime) throw new Error(runtime.problem);
-  return { ...runtime, args: [...electronSwitches(), '--disable-gpu', resolve('.')] };
+  return { ...runtime, args: [...sandboxSwitches(), '--disable-gpu', resolve('.')] };
 }
 
 /** How the desktop window fits into its system. */

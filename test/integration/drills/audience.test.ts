@@ -4,7 +4,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { localArea } from '../../../src-main/local/area';
 import { implementer } from '../../../src-main/rpc/implementer';
 import { callContext } from '../../../src-main/rpc/open-streams';
-import { headlessHost } from '../../../src-main/serve/host';
+import { headlessHost } from '../../../src-main/hosting/headless-host';
 import { withServices } from '../../support/drills';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { allNodes, plan } from '../../support/local-clusters';

@@ -1,4 +1,4 @@
-import { builtIn } from '../../../src-main/drills/library';
+import { builtIn } from '../../../src-main/drills/built-in';
 import { inTurn, testDrill } from './built-in';
 
 for (const [index, id] of [...builtIn.keys()].entries())

@@ -1,4 +1,4 @@
-import { builtIn } from '../../../src-main/drills/library';
+import { builtIn } from '../../../src-main/drills/built-in';
 import { etcdFolders } from '../../support/etcd/etcd';
 import { inTurn, testDrill } from './built-in';
 

@@ -2,7 +2,8 @@ import type { ChildProcess } from 'node:child_process';
 import { resolve } from 'node:path';
 import type { ElectronApplication, Page } from 'playwright-core';
 import { _electron as electron } from 'playwright-core';
-import { electronSwitches, installedElectron } from '../../../scripts/steps/electron.mjs';
+import { installedElectron } from '../../../scripts/steps/electron.mjs';
+import { sandboxSwitches } from '../../../src-cli/system/chromium.mjs';
 import type { App } from './app';
 import { ACTION_LIMIT_MS, untilEnded } from './served-app';
 
@@ -19,7 +20,7 @@ export function launchElectron(
   if ('problem' in runtime) throw new Error(runtime.problem);
   return electron.launch({
     executablePath: runtime.executable,
-    args: [...electronSwitches(), ...switches, '--disable-gpu', resolve('test/support/app/held-app'), folder],
+    args: [...sandboxSwitches(), ...switches, '--disable-gpu', resolve('test/support/app/held-app'), folder],
     ...(env && { env: { ...env } }),
     timeout: LAUNCH_LIMIT_MS,
   });

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { chromium } from 'playwright-core';
-import { chromium as installedChromium } from '../../../scripts/steps/browser.mjs';
+import { chromium as installedChromium } from '../../../src-cli/system/chromium.mjs';
 import type { App } from './app';
 import { until } from '../until';
 
@@ -46,7 +46,7 @@ export async function startServer(
   env: Readonly<Record<string, string>>,
   options: readonly string[] = [],
 ): Promise<Server> {
-  const child = spawn(process.execPath, [resolve('out/main/serve.js'), ...options], {
+  const child = spawn(process.execPath, [resolve('out/main/cli.js'), 'serve', ...options], {
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
   });

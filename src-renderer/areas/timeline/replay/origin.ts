@@ -1,10 +1,10 @@
-import type { Clock, Recording } from '@shared/contract/timeline';
+import type { Clock, RecordingHead } from '@shared/contract/timeline';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { formatMicros, formatNumber } from '../../../words/format';
 
 /** What a reader must know of where a recording comes from; '' for nothing. */
-export function originText({ origin }: Recording): string {
+export function originText({ origin }: RecordingHead): string {
   if (origin.kind !== 'logs') return origin.kind === 'remote' ? t('replay.ofRemote') : '';
   const {
     clocks: [base, ...others],

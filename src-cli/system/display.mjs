@@ -7,14 +7,14 @@ const LIMIT_MS = 2000;
  * Why no window can be opened here, or null when one can. Systems other than Linux always have a display. On Linux
  * the display named in the environment must also answer, since the variables easily outlive a display.
  * @param {NodeJS.ProcessEnv} [env] @param {string} [platform]
- * @returns {Promise<string | null>}
+ * @returns {Promise<'none' | 'silent' | null>}
  */
 export async function displayProblem(env = process.env, platform = process.platform) {
   if (platform !== 'linux') return null;
   const displays = [wayland(env), ...x11(env.DISPLAY)].filter((target) => target !== null);
-  if (displays.length === 0) return 'there is no display (neither DISPLAY nor WAYLAND_DISPLAY is set)';
+  if (displays.length === 0) return 'none';
   for (const display of displays) if (await answers(display)) return null;
-  return `the display ${env.WAYLAND_DISPLAY ?? env.DISPLAY} does not answer`;
+  return 'silent';
 }
 
 /** @typedef {{ path: string } | { host: string, port: number }} Target */

@@ -1,0 +1,40 @@
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { dataFolderPath } from '../../src-main/base/files/data-folder-path';
+import { builtIn } from '../../src-main/drills/built-in';
+
+// A Tab must not start an engine, so the names come from the data folder's files. Every format has them in these places.
+
+const named = v.object({ name: v.string() });
+const cluster = v.object({ ...named.entries, nodes: v.array(named) });
+const connections = v.object({ connections: v.array(named) });
+
+/** The names that a placeholder of the command line can stand for; none for any other placeholder. */
+export async function namesOf(placeholder: string): Promise<readonly string[]> {
+  if (placeholder === 'drill') return [...builtIn.keys()];
+  if (placeholder === 'cluster') return (await clusters()).map(nameOf);
+  if (placeholder === 'node')
+    return [
+      ...new Set(['leader', 'follower', ...(await clusters()).flatMap(({ nodes }) => nodes.map(nameOf))]),
+    ];
+  if (placeholder !== 'connection') return [];
+  const saved = await read(connections, join(dataFolderPath(), 'connections.json'));
+  return saved?.connections.map(nameOf) ?? [];
+}
+
+const nameOf = ({ name }: { readonly name: string }) => name;
+
+async function clusters() {
+  const folder = join(dataFolderPath(), 'clusters');
+  const ids = (await readdir(folder).catch(() => [])).filter((id) => !id.startsWith('.'));
+  const records = await Promise.all(ids.map((id) => read(cluster, join(folder, id, 'cluster.json'))));
+  return records.filter((record) => record !== null);
+}
+
+/** null for a file that is missing or damaged. */
+function read<T>(schema: v.GenericSchema<T>, path: string): Promise<T | null> {
+  return readFile(path, 'utf8')
+    .then((text) => v.parse(schema, JSON.parse(text)))
+    .catch(() => null);
+}

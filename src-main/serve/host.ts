@@ -1,1 +1,0 @@
-export { headlessHost } from '../hosting/headless-host';
