@@ -8,6 +8,7 @@ const LIMITS: Partial<Record<TaskName, number>> = {
   contents: 5000,
   previews: 5000,
   fields: 5000,
+  field: 5000,
 };
 
 /**

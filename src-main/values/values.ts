@@ -56,6 +56,9 @@ const BATCH = { values: 16, bytes: 2 ** 20 };
 /** The texts that are kept for their tickets. */
 const MAX_SENT = 16;
 
+/** On demand, because the YAML parser would slow down the engine's start. */
+const loadFields = () => import('./format/fields');
+
 /**
  * Detects and decodes the formats of values. No decoder runs in the main thread, because a few hundred bytes can
  * inflate to megabytes. Lists have a thread of their own, so that a search does not hold up the open key. A call about
@@ -162,12 +165,23 @@ export class Values {
     paths: readonly string[],
     signal?: AbortSignal,
   ): Promise<(string | null)[][]> {
-    // The YAML parser would slow down the engine's start.
-    const { fieldsAt } = await import('./format/fields');
+    const { fieldsAt } = await loadFields();
     return this.#each(connection, pairs, {
       plain: fieldsAt(paths),
       inThread: (subjects) => this.#lists.run('fields', { subjects, paths }, signal),
       tooComplex: () => paths.map(() => null),
+      maxBytes: MAX_DECODED,
+    });
+  }
+
+  /** One whole field of each decoded value, see `wholeFieldAt`. Stops early as `contents` does. */
+  async field(connection: ConnectionRef, pairs: readonly Pair[], path: string): Promise<(Uint8Array | null)[]> {
+    const { wholeFieldAt } = await loadFields();
+    return this.#each(connection, pairs, {
+      plain: wholeFieldAt(path),
+      inThread: (subjects) => this.#lists.run('field', { subjects, path }),
+      tooComplex: () => null,
+      sizeOf: (field) => field?.length ?? 0,
       maxBytes: MAX_DECODED,
     });
   }

@@ -6,6 +6,7 @@ import type { Connections } from '../connections/connections';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
+import type { DecodingValues } from './log/decoder';
 import { EventView } from './log/event-view';
 import { eventOf } from './log/rows';
 import { createFile } from './readers/new-file';
@@ -27,9 +28,10 @@ export function watchRouter(os: Implementer['watch'], watches: Watches) {
     retry: os.retry.handler(({ input }) => watches.get(input.watch).retry()),
     clear: os.clear.handler(({ input }) => watches.get(input.watch).clear()),
     log: {
-      open: os.log.open.handler(({ input, signal }) =>
-        views.open(new EventView(watches.get(input.watch).log, input), signal),
-      ),
+      open: os.log.open.handler(({ input, signal }) => {
+        const { log, decoder } = watches.get(input.watch);
+        return views.open(new EventView(log, input, decoder), signal);
+      }),
       rows: os.log.rows.handler(({ input }) => views.rows(input)),
     },
     event: os.event.handler(({ input: { watch, seq } }) => {
@@ -46,7 +48,7 @@ export function watchRouter(os: Implementer['watch'], watches: Watches) {
       return { path: file.path };
     }),
     holdsSecrets: os.holdsSecrets.handler(({ input, signal }) =>
-      holdsSecrets(watches.get(input.watch).log, input.filter, signal),
+      holdsSecrets(watches.get(input.watch), input.filter, signal),
     ),
     stopFile: os.stopFile.handler(({ input }) => watches.get(input.watch).files.stop(input.purpose)),
     dismissFile: os.dismissFile.handler(({ input }) => watches.get(input.watch).files.dismiss(input.purpose)),
@@ -60,15 +62,17 @@ interface Needs {
   readonly connections: Pick<Connections, 'client' | 'has'>;
   readonly dataFolder: string;
   readonly commands: Recorder;
+  readonly values: DecodingValues;
   readonly host: Pick<HostCapabilities, 'kind' | 'terminal'>;
   readonly log: Log;
 }
 
 /** Registers the area of each connection's live watches. */
-export function watchArea({ connections, commands, dataFolder, host, log }: Needs, os: Implementer['watch']) {
+export function watchArea({ connections, commands, values, dataFolder, host, log }: Needs, os: Implementer['watch']) {
   const watches = new Watches({
     source: (ref) => sessionSource(connections.client(ref), log),
     recorder: commands,
+    values,
     // A command must not open the user's watches: nobody would see their events and alerts.
     ...(host.kind !== 'background' && { saved: new SavedWatches(dataFolder, log) }),
     runsCommands: host.terminal,

@@ -5,6 +5,7 @@ import { isFailure } from '../base/failure';
 import { type Disposable, DisposableStore, toDisposable } from '../base/lifecycle';
 import { refusalBackoffMs } from '../base/scheduling/backoff';
 import type { Event } from '../etcd/gen/mvcc_pb';
+import { asStored, type Decoder } from './log/decoder';
 import { EventLog, type EventLogBounds } from './log/event-log';
 import type { Feed, FeedListener, OpenFeed } from './feed';
 import { Rate } from './log/rate';
@@ -27,6 +28,8 @@ export interface LoggedWatchOptions {
   /** Replaces the budget of the options. */
   readonly bounds?: EventLogBounds | undefined;
   readonly shared?: SharedBudget;
+  /** Without it, filters and alerts see values as they are stored. */
+  readonly decoder?: Decoder | undefined;
   /** Whether its alerts may run their commands; true by default. */
   readonly runsCommands?: boolean | undefined;
   /** Milliseconds since 1970. */
@@ -49,6 +52,7 @@ const CONFIRM_MS = 1000;
 export class LoggedWatch implements Disposable {
   readonly id: string;
   readonly log: EventLog;
+  readonly decoder: Decoder;
   readonly rate: Rate;
   readonly files: LogFiles;
   readonly alerts: Alerts;
@@ -87,6 +91,7 @@ export class LoggedWatch implements Disposable {
 
   constructor(options: LoggedWatchOptions) {
     this.id = options.id;
+    this.decoder = options.decoder ?? asStored;
     this.#chosen = options.options ?? defaultOptions;
     this.log = this.#store.add(new EventLog(options.bounds ?? budgets[this.#chosen.budget], options.shared));
     if (options.marker) this.log.mark(options.marker, Date.now());

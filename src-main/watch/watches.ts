@@ -18,6 +18,7 @@ import { type Live, pause } from '../base/live';
 import { type Recorder, recorded } from '../base/etcdctl/recorder';
 import { watchCommand } from './etcdctl';
 import type { WatchSource } from './feed';
+import { decoderOf, type DecodingValues } from './log/decoder';
 import { SharedBudget } from './log/shared-budget';
 import { LoggedWatch, type LoggedWatchOptions } from './logged-watch';
 import { keyRangeOf } from './range';
@@ -28,6 +29,8 @@ export interface WatchesOptions {
   /** NOT_FOUND when the connection does not exist. */
   readonly source: (connection: ConnectionRef) => WatchSource;
   readonly recorder: Recorder;
+  /** Without it, filters and alerts see values as they are stored. */
+  readonly values?: DecodingValues;
   /** Without it, watches end with the engine. */
   readonly saved?: SavedWatches;
   /** False where the host offers no shell. An alert that was saved with a command then fires without it. */
@@ -211,6 +214,7 @@ export class Watches implements Disposable {
       ...wanted,
       open: (...args) => this.#options.source(connection).open(...args),
       shared: this.#budget,
+      decoder: this.#options.values && decoderOf(this.#options.values, connection),
       runsCommands: this.#options.runsCommands,
       changed: () => this.#changed(),
       alerted: () => this.#alertListeners.emit(),

@@ -28,7 +28,7 @@ export const condition = v.object({
   key: escaped,
   /** An ID in hex; null for every event. */
   lease: v.nullable(v.pipe(v.string(), v.regex(/^(any|none|[0-9a-f]{1,16})$/))),
-  /** The JSON field to test, such as `spec.ports[0].name`, in values of up to 1 MiB; empty for the whole value. */
+  /** The JSON or YAML field to test, such as `spec.ports[0].name`, in decoded values of up to 1 MiB; empty for the whole value. */
   field: text,
   test: v.picklist(valueTests),
   operand: escaped,

@@ -17,7 +17,7 @@ const STRING_OR_BLANKS = /("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g;
 export function fieldOf(path: string): (value: Buffer) => Buffer | null {
   const names = namesIn(path);
   return (value) => {
-    if (value.length > MAX_PARSED || !/^\s*([[{]|$)/.test(value.toString('latin1', 0, 8))) return null;
+    if (value.length > MAX_PARSED || !mayBeJson(value)) return null;
     const json = value.toString();
     const field = names.reduce(childOf, jsonOf(json));
     if (field === undefined) return null;
@@ -27,6 +27,11 @@ export function fieldOf(path: string): (value: Buffer) => Buffer | null {
     // Parsing rounds IDs of 64 bits and respells other numbers, so these are cut out of the text. That takes a second pass.
     return Buffer.from(names.reduce(childTextOf, json).replace(STRING_OR_BLANKS, '$1'));
   };
+}
+
+/** Whether a value begins like an object or array of JSON. */
+export function mayBeJson(value: Buffer): boolean {
+  return /^\s*([[{]|$)/.test(value.toString('latin1', 0, 8));
 }
 
 /** The names and indexes along a path. */

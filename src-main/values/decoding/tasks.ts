@@ -13,7 +13,7 @@ import { MASK } from '@shared/values/secrets';
 import { asBuffer } from '../../base/bytes/buffer';
 import { maskedValue, NO_KEY } from '../../base/secrets/verdict';
 import type { Context } from '../format/format';
-import { fieldsAt } from '../format/fields';
+import { fieldsAt, wholeFieldAt } from '../format/fields';
 import { judgedKey, previewOf, textOf } from '../format/preview';
 import { check } from '../languages/languages';
 import { compile } from '../schemas/compile';
@@ -132,6 +132,8 @@ export const tasks = {
   previews: (subjects: readonly Subject[]) => firstOf(subjects, preview),
   fields: ({ subjects, paths }: { subjects: readonly Subject[]; paths: readonly string[] }) =>
     firstOf(subjects, ({ content }, { key }) => fieldsAt(paths)(content, key)),
+  field: ({ subjects, path }: { subjects: readonly Subject[]; path: string }) =>
+    firstOf(subjects, ({ content }) => wholeFieldAt(path)(content)),
   contents: (subjects: readonly Subject[]): Uint8Array[] => firstOf(subjects, ({ content }) => content),
 };
 

@@ -1,15 +1,28 @@
 import { truncated } from '../../base/bytes/truncate';
-import { fieldOf, MAX_PARSED } from '../../base/search/json-field';
+import { fieldOf, MAX_PARSED, mayBeJson } from '../../base/search/json-field';
 import { maskedValue, NO_KEY } from '../../base/secrets/verdict';
 import { yamlFieldsAt } from './yaml-fields';
 
 /** The start of each JSON or YAML field of a content, with secrets masked; null for one that it lacks. */
 export function fieldsAt(paths: readonly string[]): (content: Buffer, key?: Uint8Array) => (string | null)[] {
-  const [readers, readYaml] = [paths.map(fieldOf), yamlFieldsAt(paths)];
+  const read = readerOf(paths);
   return (content, key = NO_KEY) => {
     const masked = Buffer.from(content.length > MAX_PARSED ? '' : (maskedValue(key, content) ?? content));
-    const isJson = /^\s*([[{]|$)/.test(masked.toString('latin1', 0, 8));
-    const fields = isJson ? readers.map((read) => read(masked)) : readYaml(masked.toString());
-    return fields.map((field) => field && truncated(field.toString()));
+    return read(masked).map((field) => field && truncated(field));
   };
+}
+
+/** All of one such field, with its secrets. */
+export function wholeFieldAt(path: string): (content: Buffer) => Uint8Array | null {
+  const read = readerOf([path]);
+  return (content) => {
+    const [field = null] = content.length > MAX_PARSED ? [] : read(content);
+    return field === null ? null : new TextEncoder().encode(field);
+  };
+}
+
+function readerOf(paths: readonly string[]): (content: Buffer) => (string | null)[] {
+  const [readers, readYaml] = [paths.map(fieldOf), yamlFieldsAt(paths)];
+  return (content) =>
+    mayBeJson(content) ? readers.map((read) => read(content)?.toString() ?? null) : readYaml(content.toString());
 }

@@ -4,11 +4,14 @@ import { Listeners } from '../../base/listeners';
 import type { ListSource } from '../../base/list';
 import type { Entry, EventLog } from './event-log';
 import { ChangeThrottle } from './change-throttle';
+import { asStored } from './decoder';
 import { type Matcher, matcherOf } from './matcher';
 import { rowOf } from './rows';
 
 /** How long one slice of filtering may block the event loop, in milliseconds. */
 const SLICE_MS = 6;
+/** The most entries that wait for their values to be decoded. Others who decode get their turn after these. */
+const MAX_UNDECIDED = 256;
 
 /**
  * The entries of a log that match a filter, as a list that follows the log. Each entry is checked once, when it
@@ -35,18 +38,21 @@ export class EventView implements ListSource<WatchRow> {
   #next: number;
   #version = 0;
   #slice: NodeJS.Immediate | null = null;
+  #isDecoding = false;
+  #isDisposed = false;
   /** Length, `dropped` and the last hit as last reported; every change alters at least one of them. */
   #told = '';
   readonly #pace = new ChangeThrottle(() => this.#listeners.emit());
 
-  constructor(log: EventLog, { grouped = false, between, ...filter }: Omit<WatchQuery, 'watch'>) {
+  constructor(log: EventLog, { grouped = false, between, ...filter }: Omit<WatchQuery, 'watch'>, decoder = asStored) {
     this.#log = log;
-    this.#matches = matcherOf(filter) ?? (grouped || between ? () => true : null);
+    this.#matches = matcherOf(filter, decoder) ?? (grouped || between ? () => true : null);
     this.#isGrouped = grouped;
     this.#next = between?.first ?? log.first;
     this.#end = between ? between.last + 1 : Infinity;
     this.#subscription = log.onChange(() => {
-      if (!this.#slice) this.#advance();
+      if (this.#isDecoding) this.#tell();
+      else if (!this.#slice) this.#advance();
     });
     this.#advance();
   }
@@ -82,6 +88,7 @@ export class EventView implements ListSource<WatchRow> {
   }
 
   async dispose(): Promise<void> {
+    this.#isDisposed = true;
     if (this.#slice) clearImmediate(this.#slice);
     this.#slice = null;
     this.#pace.dispose();
@@ -100,15 +107,31 @@ export class EventView implements ListSource<WatchRow> {
   #search(matches: Matcher): void {
     this.#next = Math.max(this.#next, this.#log.first);
     const until = performance.now() + SLICE_MS;
-    while (this.#next < Math.min(this.#log.visibleEnd, this.#end)) {
+    const undecided = new Map<number, ReturnType<Matcher>>();
+    const isLeft = () => this.#next < Math.min(this.#log.visibleEnd, this.#end);
+    while (isLeft() && undecided.size < MAX_UNDECIDED) {
       const seq = this.#next++;
       const entry = this.#log.entry(seq);
-      if (entry && matches(entry)) this.#hit(seq, entry);
-      if (performance.now() > until) {
-        this.#slice = setImmediate(() => this.#advance());
-        return;
-      }
+      const verdict = entry !== null && matches(entry);
+      // A hit waits for the entries before it.
+      if (entry && verdict === true && undecided.size === 0) this.#hit(seq, entry);
+      else if (verdict !== false) undecided.set(seq, verdict);
+      if (performance.now() > until) break;
     }
+    if (undecided.size > 0) void this.#decide(undecided);
+    else if (isLeft()) this.#slice = setImmediate(() => this.#advance());
+  }
+
+  async #decide(undecided: ReadonlyMap<number, ReturnType<Matcher>>): Promise<void> {
+    this.#isDecoding = true;
+    for (const [seq, verdict] of undecided) {
+      const entry = (await verdict) && this.#log.entry(seq);
+      if (entry) this.#hit(seq, entry);
+    }
+    this.#isDecoding = false;
+    if (this.#isDisposed) return;
+    this.#slice = setImmediate(() => this.#advance());
+    this.#tell();
   }
 
   #hit(seq: number, { chunk, index, marker }: Entry): void {
@@ -135,6 +158,7 @@ export class EventView implements ListSource<WatchRow> {
 
   /** Reports nothing when nothing matched: a quiet list costs its window nothing. */
   #tell(): void {
+    this.#forget();
     const now = `${this.length} ${this.dropped} ${this.#hits.at(-1) ?? ''}`;
     if (now === this.#told) return;
     this.#told = now;

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
+import { asStored } from './decoder';
 import { EventLog } from './event-log';
 import { EventView } from './event-view';
 import { fieldOf } from '../../base/search/json-field';
@@ -43,7 +44,7 @@ it.each<[Partial<Condition>, boolean]>([
 ])('the condition %j is %s', (part, holds) => {
   const log = new EventLog();
   log.add([event(2n)], 0);
-  const matches = matcherOf({ condition: { ...noCondition, ...part } });
+  const matches = matcherOf({ condition: { ...noCondition, ...part } }, asStored);
   expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([holds]);
 });
 
@@ -141,7 +142,7 @@ it.each<[string, Partial<EventFilter>]>([
   const same = 'a'.repeat(5000);
   for (const value of [same, same + almost])
     log.add([create(EventSchema, { kv: { key: Buffer.from('k'), value: Buffer.from(value) } })], 0);
-  const matches = matcherOf(filter);
+  const matches = matcherOf(filter, asStored);
   expect([...log.span(0, 2)].map((entry) => matches?.(entry))).toEqual([false, true]);
   for (const search of searches) expect(search.mock.calls.flat()).not.toContainEqual(Buffer.from(almost));
 });
@@ -154,20 +155,20 @@ it.each([
 ])('a search ignores case unless it has a capital, so %s is found: %s', (search, isFound) => {
   const log = new EventLog();
   log.add([create(EventSchema, { kv: { key: Buffer.from('État'), value: Buffer.from('Running') } })], 0);
-  const matches = matcherOf({ search: Buffer.from(search) });
+  const matches = matcherOf({ search: Buffer.from(search) }, asStored);
   expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([isFound]);
 });
 
 it('a change whose previous value is unknown does not count as unchanged', () => {
   const log = new EventLog();
   log.add([create(EventSchema, { kv: event(2n).kv })], 0);
-  const matches = matcherOf({ condition: { ...noCondition, test: 'changed' } });
+  const matches = matcherOf({ condition: { ...noCondition, test: 'changed' } }, asStored);
   expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([true]);
 });
 
 it('integers of 64 bits are compared exactly', () => {
   const log = new EventLog();
   log.add([create(EventSchema, { kv: { value: Buffer.from('9007199254740993'), modRevision: 2n } })], 0);
-  const matches = matcherOf({ condition: { ...noCondition, test: 'above', operand: '9007199254740992' } });
+  const matches = matcherOf({ condition: { ...noCondition, test: 'above', operand: '9007199254740992' } }, asStored);
   expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([true]);
 });

@@ -52,7 +52,7 @@ export class Alerts implements Disposable {
     const known = this.#alerts.get(id);
     if (!known && this.#alerts.size >= MAX_ALERTS)
       throw new Failure('TOO_MANY_ALERTS', { limit: MAX_ALERTS });
-    const armed = { matches: matcherOf(rule), firedAt: -Infinity, gapAt: -Infinity };
+    const armed = { matches: matcherOf(rule, this.watch.decoder), firedAt: -Infinity, gapAt: -Infinity };
     if (known) {
       Object.assign(known, armed);
       Object.assign(known.info, { rule, commandFailure: null });
@@ -96,7 +96,11 @@ export class Alerts implements Disposable {
       for (const entry of entries) {
         if (entry.marker && GAPS.has(entry.marker.kind)) this.#noteGap();
         for (const alert of this.#alerts.values()) {
-          if (!entry.marker && alert.matches?.(entry) !== false) this.#matched(alert, entry);
+          const { rule } = alert.info;
+          const verdict = !entry.marker && (alert.matches?.(entry) ?? true);
+          // The alert may be changed or removed while the value is decoded.
+          if (verdict && (await verdict) && this.#alerts.get(alert.info.id)?.info.rule === rule)
+            this.#matched(alert, entry);
           if (yielder.isDue) await yielder.yieldNow();
         }
       }

@@ -1,9 +1,11 @@
 import type { Disposable } from '../../base/lifecycle';
+import type { Decoder } from '../log/decoder';
 import type { Entry, EventLog } from '../log/event-log';
 
 /** What a reader needs from a watch. */
 export interface Followed {
   readonly log: EventLog;
+  readonly decoder: Decoder;
   /** Leaves further events at etcd until the result is disposed of. */
   holdBack(): Disposable;
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { create } from '@bufbuild/protobuf';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
+import { asStored } from '../log/decoder';
 import { EventLog } from '../log/event-log';
 import { LogFile } from './log-file';
 import { createFile } from './new-file';
@@ -32,7 +33,7 @@ it.each([
     for (let at = 1n; at <= 64n; at++)
       log.add([create(EventSchema, { kv: { ...kv, modRevision: at, createRevision: at } })], 0);
     const file = new LogFile(
-      { log, holdBack: vi.fn() },
+      { log, decoder: asStored, holdBack: vi.fn() },
       {
         ...(await createFile(folder)),
         purpose,

@@ -42,7 +42,7 @@ export class LogFile implements Disposable {
     const { log } = watch;
     this.#handle = handle;
     this.#changed = changed;
-    this.#matches = purpose === 'keep' ? null : matcherOf(filter);
+    this.#matches = purpose === 'keep' ? null : matcherOf(filter, watch.decoder);
     this.#backlog = purpose === 'export' ? null : new Backlog(watch);
     this.#info = {
       purpose,
@@ -99,7 +99,7 @@ export class LogFile implements Disposable {
     };
     for (const entry of entries) {
       if (yielder.isDue) await flush();
-      if (this.#matches?.(entry) === false) continue;
+      if (this.#matches && !(await this.#matches(entry))) continue;
       for (const piece of jsonLine(entry)) {
         text += piece;
         if (yielder.isDue && !piece.endsWith('\n')) await flush();

@@ -3,6 +3,7 @@ import { create } from '@bufbuild/protobuf';
 import { keyChanges } from '@shared/contract/watch-rules';
 import { expect, it, onTestFinished } from 'vitest';
 import { EventSchema } from '../../etcd/gen/mvcc_pb';
+import { asStored } from '../log/decoder';
 import { EventLog } from '../log/event-log';
 import { EventView } from '../log/event-view';
 import { holdsSecrets } from './secrets';
@@ -39,12 +40,12 @@ it.each([
   onTestFinished(() => view.dispose());
   const shown = { bytes: new TextEncoder().encode(masked) };
   expect(view.rows(0, 1)).toMatchObject([{ value: shown, previous: shown }]);
-  expect(await holdsSecrets(log, filterOf())).toBe(true);
+  expect(await holdsSecrets({ log, decoder: asStored }, filterOf())).toBe(true);
 });
 
 it('a previous value counts, and a change that the filter leaves out does not', async () => {
   const log = logOf('/app', 'port=1', 'token=hunter2');
-  expect(await holdsSecrets(log, filterOf())).toBe(true);
-  expect(await holdsSecrets(log, filterOf('/other'))).toBe(false);
-  expect(await holdsSecrets(logOf('/app', 'port=1', 'port=2'), filterOf())).toBe(false);
+  expect(await holdsSecrets({ log, decoder: asStored }, filterOf())).toBe(true);
+  expect(await holdsSecrets({ log, decoder: asStored }, filterOf('/other'))).toBe(false);
+  expect(await holdsSecrets({ log: logOf('/app', 'port=1', 'port=2'), decoder: asStored }, filterOf())).toBe(false);
 });

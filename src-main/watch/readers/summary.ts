@@ -1,6 +1,7 @@
 import { BUSIEST_KEYS, type EventFilter, type WatchSummary } from '@shared/contract/watch';
 import { pause } from '../../base/live';
 import { EventLoopYielder, eachInSlices } from '../../base/scheduling/slices';
+import type { Decoder } from '../log/decoder';
 import { place } from '../log/event-chunk';
 import type { Entry, EventLog } from '../log/event-log';
 import { type Matcher, matcherOf } from '../log/matcher';
@@ -19,11 +20,11 @@ interface Tally {
 
 /** Yields the summary of a log once a second. Keys are counted here, so a watch pays for that only while somebody looks. */
 export async function* summaries(
-  { log, rate }: { readonly log: EventLog; readonly rate: Rate },
+  { log, rate, decoder }: { readonly log: EventLog; readonly rate: Rate; readonly decoder: Decoder },
   filter: EventFilter,
   signal?: AbortSignal,
 ): AsyncGenerator<WatchSummary, void, void> {
-  const matches = matcherOf(filter);
+  const matches = matcherOf(filter, decoder);
   while (!signal?.aborted) {
     const { first, visibleEnd } = log;
     const began = performance.now();
@@ -42,7 +43,7 @@ async function countKeys(entries: Iterable<Entry>, matches: Matcher | null, sign
   const yielder = new EventLoopYielder();
   for (const entry of entries) {
     if (yielder.isDue) await yielder.yieldNow(signal);
-    if (entry.marker || matches?.(entry) === false) continue;
+    if (entry.marker || (matches && !(await matches(entry)))) continue;
     const name = entry.chunk.key(entry.index).toString('latin1');
     const tally = tallies.get(name) ?? { entry, changes: 0, deletions: 0 };
     if (tally.changes++ === 0) tallies.set(name, tally);

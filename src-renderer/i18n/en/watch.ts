@@ -115,7 +115,7 @@ export default {
     key: 'Key pattern',
     keyHint: '/services/*/health',
     keyText: 'Matches the whole key. * stands for any text, ? for one character, [34] for 3 or 4.',
-    field: 'JSON field',
+    field: 'JSON or YAML field',
     fieldHint: 'whole value',
     fieldText: 'A path such as spec.ports[0].name. Values above 1 MiB are not searched for fields.',
     test: 'Condition',

@@ -93,7 +93,7 @@ it('the summary leads to the key that changes most, and a JSON field narrows tha
   await first.dblclick();
   await view.untilRows(5);
   await page.getByRole('button', { name: /^Filter/ }).click();
-  await field('JSON field').fill('load');
+  await field('JSON or YAML field').fill('load');
   await page.getByRole('combobox', { name: 'Condition' }).click();
   await page.getByRole('option', { name: 'is above' }).click();
   await seen(page, 'Type a number.');
