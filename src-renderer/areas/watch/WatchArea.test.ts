@@ -81,7 +81,6 @@ const markerRow = (seq: number, marker: WatchMarker): WatchRow => ({ kind: 'mark
 
 withoutFormats();
 beforeEach(() => {
-  sessionStorage.clear();
   setActivePinia(createPinia());
   shown.ref = { kind: 'local', cluster: 'c' };
   shown.cluster = null;

@@ -11,7 +11,7 @@ import { withMarks } from '../../values/key-text';
 import { announceFailure } from '../../words/announce';
 import { useConnection } from '../../connection/current';
 import { providePlaceParts } from '../../navigation/place-parts';
-import { useWatchFilter } from './filter/filter';
+import { forgetFilter, useWatchFilter } from './filter/filter';
 
 /** The watches of the window's connection, which one is visible, and the actions on them. */
 export const useWatches = defineStore('watches', () => {
@@ -81,7 +81,10 @@ export const useWatches = defineStore('watches', () => {
     const beside = watches.value[at + 1] ?? watches.value[at - 1];
     still.delete(id);
     if (beside && current.value?.id === id) wanted.value = beside.id;
-    return act(() => engine.watch.stop({ watch: id }));
+    return act(async () => {
+ await engine.watch.stop({ watch: id });
+ forgetFilter(id);
+ });
   }
 
   return {

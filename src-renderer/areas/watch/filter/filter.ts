@@ -11,6 +11,7 @@ import {
 import { defineStore } from 'pinia';
 import * as v from 'valibot';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { preferences } from '../../../settings/preferences';
 import { useSearchText } from '../../../ui/form/search-text';
 import { conditionOf, formOf } from './condition-form';
 
@@ -39,6 +40,7 @@ export function changeChoiceOf(changes: readonly KeyChangeKind[]): ChangeChoice 
 /** This many bytes always fit into a pattern, with a star after them. */
 const PATTERN_BYTES = MAX_RULE_TEXT / 4 - 1;
 
+const noFilter = { typed: '', within: 'any', changes: 'all', condition: noCondition } as const;
 const storedFilter = v.fallback(
   v.pipe(
     v.string(),
@@ -50,10 +52,16 @@ const storedFilter = v.fallback(
       condition: conditionSchema,
     }),
   ),
-  { typed: '', within: 'any', changes: 'all', condition: noCondition },
+  noFilter,
 );
+const preferenceOf = (watchId: string) => `quorate.watch.filter.${watchId}`;
 
-/** The filter of the visible watch. Each watch has its own, which is stored in the tab and survives a reload. */
+/** Removes the filter of a watch that has ended. */
+export function forgetFilter(watchId: string): void {
+  preferences.set(preferenceOf(watchId), null);
+}
+
+/** The filter of the visible watch. Each watch has its own, which survives a restart. */
 export const useWatchFilter = defineStore('watch-filter', () => {
   /** Escaped text. */
   const { typed, search, setText } = useSearchText();
@@ -110,11 +118,10 @@ export const useWatchFilter = defineStore('watch-filter', () => {
 
   /** The visible watch; empty for none. */
   const watchId = ref('');
-  const storedAs = computed(() => `quorate.watch.filter.${watchId.value}`);
   watch(
-    storedAs,
-    (name) => {
-      const stored = v.parse(storedFilter, sessionStorage.getItem(name));
+    watchId,
+    (id) => {
+      const stored = v.parse(storedFilter, preferences.get(preferenceOf(id)));
       setText(stored.typed);
       bytes.value = parsed.value.ok ? parsed.value.bytes : new Uint8Array(0);
       within.value = stored.within;
@@ -125,8 +132,11 @@ export const useWatchFilter = defineStore('watch-filter', () => {
     { immediate: true, flush: 'sync' },
   );
   watch(
-    () => ({ typed: typed.value, within: within.value, changes: changes.value, condition: condition.value }),
-    (now) => sessionStorage.setItem(storedAs.value, JSON.stringify(now)),
+    () => JSON.stringify({ typed: typed.value, within: within.value, changes: changes.value, condition: condition.value }),
+    (now) => {
+      if (watchId.value === '') return;
+      preferences.set(preferenceOf(watchId.value), now === JSON.stringify(noFilter) ? null : now);
+    },
     { flush: 'sync' },
   );
 
