@@ -175,7 +175,11 @@ export class Values {
   }
 
   /** One whole field of each decoded value, see `wholeFieldAt`. Stops early as `contents` does. */
-  async field(connection: ConnectionRef, pairs: readonly Pair[], path: string): Promise<(Uint8Array | null)[]> {
+  async field(
+    connection: ConnectionRef,
+    pairs: readonly Pair[],
+    path: string,
+  ): Promise<(Uint8Array | null)[]> {
     const { wholeFieldAt } = await loadFields();
     return this.#each(connection, pairs, {
       plain: wholeFieldAt(path),

@@ -68,7 +68,10 @@ interface Needs {
 }
 
 /** Registers the area of each connection's live watches. */
-export function watchArea({ connections, commands, values, dataFolder, host, log }: Needs, os: Implementer['watch']) {
+export function watchArea(
+  { connections, commands, values, dataFolder, host, log }: Needs,
+  os: Implementer['watch'],
+) {
   const watches = new Watches({
     source: (ref) => sessionSource(connections.client(ref), log),
     recorder: commands,

@@ -20,6 +20,7 @@ const {
   autofocus,
   assistant,
   origin,
+  takePaste,
 } = defineProps<{
   language?: EditorLanguage | undefined;
   readonly?: boolean | undefined;
@@ -33,6 +34,8 @@ const {
   assistant?: Assistant | undefined;
   /** Names what the text is based on. Undo does not go back past a text that arrives with another origin. */
   origin?: string | undefined;
+  /** Gets a paste that would replace the whole text. When it returns true, the editor leaves that paste to it. */
+  takePaste?: ((pasted: string) => boolean) | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const isLocked = useDialogLock();
@@ -68,6 +71,7 @@ defineExpose({ focus });
       :readonly="readonly || isLocked === true"
       :assistant="assistant"
       :origin="origin"
+      :take-paste="takePaste"
       :label="label"
       :invalid="invalid ?? false"
       :described-by="describedBy"

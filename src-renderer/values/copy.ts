@@ -11,14 +11,27 @@ export function copyWholeKey(key: Uint8Array): Promise<void> {
   return copyAnnounced(text, t(`keys.key.copied.${as}`));
 }
 
-/** Copies a value as text if it is text, otherwise as hex, and says which. */
-export function copyValue(value: Uint8Array): Promise<void> {
-  return isText(value)
-    ? copyAnnounced(showValue(value, 'text').text, t('keys.key.copied.value'))
-    : copyAnnounced(showValue(value, 'hex').text, t('keys.key.copied.hex'));
+/** The value that this window copied last, and its text on the clipboard. */
+let lastCopy: { readonly text: string; readonly stored: Uint8Array | null } | null = null;
+
+/**
+ * Copies a value as text if it is text, otherwise as hex, and says which. `stored` is what it was decoded from, or null for an
+ * edit that is not encoded yet.
+ */
+export function copyValue(value: Uint8Array, stored: Uint8Array | null = value): Promise<void> {
+  const { text } = showValue(value, isText(value) ? 'text' : 'hex');
+  lastCopy = { text, stored };
+  return copyAnnounced(text, t(isText(value) ? 'keys.key.copied.value' : 'keys.key.copied.hex'));
 }
 
-/** Copies what a stored value decodes to. That is what the editor of its key shows, so it can be pasted there. */
+/** The stored bytes that a pasted text stands for; null unless it is the value that this window copied last. */
+export function copiedBytes(pasted: string): Uint8Array | null {
+  // The clipboard of Windows ends each line with CRLF.
+  const inLines = (text: string) => text.replaceAll('\r\n', '\n');
+  return lastCopy && pasted !== '' && inLines(pasted) === inLines(lastCopy.text) ? lastCopy.stored : null;
+}
+
+/** Copies what a stored value decodes to. */
 export async function copyDecoded(
   connection: ConnectionRef,
   key: Uint8Array,
@@ -26,7 +39,7 @@ export async function copyDecoded(
 ): Promise<void> {
   try {
     const asked = { connection, key, value, steps: [], further: true, anySize: true };
-    await copyValue((await engine.values.decode(asked)).content ?? value);
+    await copyValue((await engine.values.decode(asked)).content ?? value, value);
   } catch (error) {
     announceFailure(error);
   }

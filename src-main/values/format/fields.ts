@@ -24,5 +24,7 @@ export function wholeFieldAt(path: string): (content: Buffer) => Uint8Array | nu
 function readerOf(paths: readonly string[]): (content: Buffer) => (string | null)[] {
   const [readers, readYaml] = [paths.map(fieldOf), yamlFieldsAt(paths)];
   return (content) =>
-    mayBeJson(content) ? readers.map((read) => read(content)?.toString() ?? null) : readYaml(content.toString());
+    mayBeJson(content)
+      ? readers.map((read) => read(content)?.toString() ?? null)
+      : readYaml(content.toString());
 }

@@ -44,7 +44,11 @@ export class EventView implements ListSource<WatchRow> {
   #told = '';
   readonly #pace = new ChangeThrottle(() => this.#listeners.emit());
 
-  constructor(log: EventLog, { grouped = false, between, ...filter }: Omit<WatchQuery, 'watch'>, decoder = asStored) {
+  constructor(
+    log: EventLog,
+    { grouped = false, between, ...filter }: Omit<WatchQuery, 'watch'>,
+    decoder = asStored,
+  ) {
     this.#log = log;
     this.#matches = matcherOf(filter, decoder) ?? (grouped || between ? () => true : null);
     this.#isGrouped = grouped;

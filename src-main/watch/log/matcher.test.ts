@@ -169,6 +169,9 @@ it('a change whose previous value is unknown does not count as unchanged', () =>
 it('integers of 64 bits are compared exactly', () => {
   const log = new EventLog();
   log.add([create(EventSchema, { kv: { value: Buffer.from('9007199254740993'), modRevision: 2n } })], 0);
-  const matches = matcherOf({ condition: { ...noCondition, test: 'above', operand: '9007199254740992' } }, asStored);
+  const matches = matcherOf(
+    { condition: { ...noCondition, test: 'above', operand: '9007199254740992' } },
+    asStored,
+  );
   expect([...log.span(0, 1)].map((entry) => matches?.(entry))).toEqual([true]);
 });

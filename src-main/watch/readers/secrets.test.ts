@@ -47,5 +47,7 @@ it('a previous value counts, and a change that the filter leaves out does not', 
   const log = logOf('/app', 'port=1', 'token=hunter2');
   expect(await holdsSecrets({ log, decoder: asStored }, filterOf())).toBe(true);
   expect(await holdsSecrets({ log, decoder: asStored }, filterOf('/other'))).toBe(false);
-  expect(await holdsSecrets({ log: logOf('/app', 'port=1', 'port=2'), decoder: asStored }, filterOf())).toBe(false);
+  expect(await holdsSecrets({ log: logOf('/app', 'port=1', 'port=2'), decoder: asStored }, filterOf())).toBe(
+    false,
+  );
 });

@@ -231,8 +231,12 @@ const language = computed(() => {
   return t(`keys.value.modes.${mode}`);
 });
 async function load(): Promise<void> {
-  const [bytes, key] = [await loadValue(), parsed.value.ok ? parsed.value.bytes : prefix];
-  if (bytes) value.value = draftWith(key, bytes, autoMode(bytes, key));
+  const bytes = await loadValue();
+  if (bytes) takeBytes(bytes);
+}
+function takeBytes(bytes: Uint8Array): void {
+  const key = parsed.value.ok ? parsed.value.bytes : prefix;
+  value.value = draftWith(key, bytes, autoMode(bytes, key));
 }
 function openExisting(key: Uint8Array): void {
   open.value = false;
@@ -286,6 +290,7 @@ function openExisting(key: Uint8Array): void {
             :error="errors.value"
             @mode="(mode) => value && (value = inMode(value, mode))"
             @text="(text) => value && (value = valueTyped(value.mode, text))"
+            @paste="takeBytes"
           >
             <template #formats><DraftCharsets :draft="value" @change="value = $event" /></template>
             <SecretsButton v-if="hasSecrets" :is-masked="!isRevealed" @click="isRevealed = !isRevealed" />

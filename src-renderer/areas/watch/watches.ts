@@ -82,9 +82,9 @@ export const useWatches = defineStore('watches', () => {
     still.delete(id);
     if (beside && current.value?.id === id) wanted.value = beside.id;
     return act(async () => {
- await engine.watch.stop({ watch: id });
- forgetFilter(id);
- });
+      await engine.watch.stop({ watch: id });
+      forgetFilter(id);
+    });
   }
 
   return {

@@ -15,7 +15,7 @@ import { basics, editing, type EditorLanguage, languageOf, reading } from './set
 import { Typing } from './typing';
 
 /** The editor behind `UiCodeEditor`: a separate chunk, so that a window without an editor need not load it. */
-const { language, readonly, label, invalid, describedBy, id, assistant, origin } = defineProps<{
+const { language, readonly, label, invalid, describedBy, id, assistant, origin, takePaste } = defineProps<{
   language: EditorLanguage;
   readonly: boolean;
   label: string;
@@ -24,6 +24,7 @@ const { language, readonly, label, invalid, describedBy, id, assistant, origin }
   id: string | undefined;
   assistant?: Assistant | undefined;
   origin?: string | undefined;
+  takePaste?: ((pasted: string) => boolean) | undefined;
 }>();
 const text = defineModel<string>({ required: true });
 const host = useTemplateRef<HTMLElement>('host');
@@ -61,6 +62,13 @@ const leaving = {
   },
 };
 
+function paste({ clipboardData }: ClipboardEvent, { state }: EditorView): boolean {
+  const { from, to } = state.selection.main;
+  if (!takePaste || readonly || to - from < state.doc.length) return false;
+  typing.flush();
+  return takePaste(clipboardData?.getData('text/plain') ?? '');
+}
+
 onMounted(() => {
   if (!host.value) return;
   view = new EditorView({
@@ -72,6 +80,7 @@ onMounted(() => {
         // CodeMirror must know from the start whether lines wrap.
         languagePart.of(languageOf(language === 'hex' ? 'hex' : 'text', 0)),
         attributesPart.of(attributes()),
+        EditorView.domEventHandlers({ paste }),
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((each) => each.annotation(Transaction.remote)))
             return;

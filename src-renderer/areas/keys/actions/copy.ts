@@ -22,5 +22,6 @@ export function copyPrefix(prefix: Uint8Array): Promise<void> {
 /** Copies the value that an unsaved edit stands for; what was typed while that is invalid. */
 export function copyDraft(draft: Draft): Promise<void> {
   const content = contentOf(draft);
-  return content ? copyValue(content) : copyAnnounced(draft.text, t('keys.key.copied.value'));
+  if (!content) return copyAnnounced(draft.text, t('keys.key.copied.value'));
+  return copyValue(content, draft.decoded ? null : content);
 }

@@ -65,6 +65,8 @@ const readonly = computed(
   () => current.readOnly || view.isLocked.value || (state.value.kind === 'absent' && draft.value === null),
 );
 const bytes = computed(() => (draft.value ? draft.value.bytes : (view.now.value?.content ?? null)));
+/** The key as it was when the text in the editor was read. */
+const base = computed(() => (draft.value ? draft.value.base : (view.now.value?.of ?? null)));
 /** The size of an edit is not known before it is encoded, or put into the stored layout. */
 const size = computed(() => {
   const isAsTyped = steps.value.length === 0 && !draft.value?.isFormattedView;
@@ -227,11 +229,12 @@ defineExpose({ focus });
         :label="t('keys.value.label', { key: name })"
         :readonly="readonly"
         :editor-key="`${name} ${steps.join()} ${view.isMasked.value}`"
-        :revision="(draft ? draft.base : view.now.value?.of)?.modRevision"
+        :revision="base?.modRevision"
         :generated="steps.length > 0 && Boolean(view.now.value?.language)"
         :error="open.misfit.value"
         @mode="open.setMode"
         @text="open.type"
+        @paste="open.load($event, base)"
       >
         <template #formats>
           <DraftCharsets :draft="draft" @change="open.keep">
@@ -251,7 +254,7 @@ defineExpose({ focus });
           v-if="bytes"
           :icon="Copy"
           :label="t('keys.key.copyValue')"
-          @click="draft ? copyDraft(draft) : copyValue(bytes)"
+          @click="draft ? copyDraft(draft) : copyValue(bytes, base?.value)"
         />
       </ValueEditor>
       <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { AlignLeft } from '@lucide/vue';
 import { MASK } from '@shared/values/secrets';
-import { computed, useId, useTemplateRef } from 'vue';
+import { computed, nextTick, useId, useTemplateRef } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiCodeEditor from '../../../ui/UiCodeEditor.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
+import { copiedBytes } from '../../../values/copy';
 import { formatted, useValueCheck } from './value-check';
 import type { ValueMode, ValueText } from '../../../values/value-mode';
 
@@ -30,7 +31,12 @@ const { shown, mode, label, readonly, editorKey, revision, id, error, generated 
   /** Why it was refused. */
   error?: string | null | undefined;
 }>();
-const emit = defineEmits<{ mode: [mode: ValueMode]; text: [text: string, by: 'typing' | 'format'] }>();
+const emit = defineEmits<{
+  mode: [mode: ValueMode];
+  text: [text: string, by: 'typing' | 'format'];
+  /** A value that this window copied was pasted over all of the text. These are its stored bytes. */
+  paste: [value: Uint8Array];
+}>();
 const described = useId();
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
@@ -66,6 +72,15 @@ async function format(): Promise<void> {
   editor.value?.focus();
   const next = await formatted(from, mode);
   if (next !== null && shown.text === from.text) emit('text', next, 'format');
+}
+
+function takePaste(pasted: string): boolean {
+  const value = copiedBytes(pasted);
+  if (!value) return false;
+  emit('paste', value);
+  // A value in another mode gets a new editor.
+  void nextTick(() => editor.value?.focus());
+  return true;
 }
 defineExpose({ focus: () => editor.value?.focus() });
 </script>
@@ -109,6 +124,7 @@ defineExpose({ focus: () => editor.value?.focus() });
         v-model="text"
         :language="mode"
         :origin="revision"
+        :take-paste="takePaste"
         :label="label"
         :readonly="readonly || isRendering"
         :invalid="(problem?.blocks ?? false) || Boolean(error)"

@@ -132,7 +132,13 @@ export const useWatchFilter = defineStore('watch-filter', () => {
     { immediate: true, flush: 'sync' },
   );
   watch(
-    () => JSON.stringify({ typed: typed.value, within: within.value, changes: changes.value, condition: condition.value }),
+    () =>
+      JSON.stringify({
+        typed: typed.value,
+        within: within.value,
+        changes: changes.value,
+        condition: condition.value,
+      }),
     (now) => {
       if (watchId.value === '') return;
       preferences.set(preferenceOf(watchId.value), now === JSON.stringify(noFilter) ? null : now);
