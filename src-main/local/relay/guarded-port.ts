@@ -7,11 +7,16 @@ import { isFromUserOrRoot } from './same-user';
 interface Guard {
   /** Whether other users may connect. */
   readonly isShared: () => boolean;
+  /**
+   * Whether a connection is to be closed whoever opened it. Nodes redial a cut link hundreds of times a second, and checking
+   * the user each time would keep a core busy.
+   */
+  readonly isUnwanted?: (socket: Socket) => Promise<boolean>;
   /** Takes over a connection that was admitted. */
   readonly forward: (socket: Socket, dial: Dial) => void;
 }
 
-/** A node's port on 127.0.0.1. It reads nothing from a connection until it knows who opened it. */
+/** A node's port on 127.0.0.1. It passes nothing on from a connection until it knows who opened it. */
 export class GuardedPort {
   readonly plan: PortPlan;
   readonly #guard: Guard;
@@ -52,7 +57,8 @@ export class GuardedPort {
   async #admit(socket: Socket): Promise<void> {
     this.#sockets.add(socket);
     socket.on('error', () => undefined).on('close', () => this.#sockets.delete(socket));
-    if (!this.#guard.isShared()) await this.#closeUnlessOurs(socket);
+    if (await this.#guard.isUnwanted?.(socket)) socket.destroy();
+    else if (!this.#guard.isShared()) await this.#closeUnlessOurs(socket);
     if (socket.destroyed) return;
     this.#guard.forward(socket, this.#dialer.dial);
     socket.resume();

@@ -16,6 +16,12 @@ export interface Direction {
   readonly to: number;
 }
 
+/** Which way the messages of a request to the node at `port` go; null when the request does not name its sender. */
+export function directionOf({ sender, isStream }: RequestHead, port: number): Direction | null {
+  if (sender === null) return null;
+  return isStream ? { from: port, to: sender } : { from: sender, to: port };
+}
+
 /** One connection from a node to another, with the faults of its direction. */
 export class PeerConnection {
   /** The direction of its messages; null until a request names its sender. */
@@ -108,8 +114,7 @@ export class PeerConnection {
     try {
       const head = readHead(bytes);
       if (head?.sender) {
-        const [asking, asked] = [head.sender, this.#port];
-        this.direction = head.isStream ? { from: asked, to: asking } : { from: asking, to: asked };
+        this.direction = directionOf(head, this.#port);
         this.applyRules();
       }
       this.#isRead = head !== null && (head.sender !== null || head.body === null);

@@ -1,11 +1,14 @@
 import type { Socket } from 'node:net';
 import { flapAt } from './flap';
 import type { Dial } from './node-dialer';
-import { type Direction, PeerConnection } from './peer-connection';
+import { type Direction, directionOf, PeerConnection } from './peer-connection';
 import type { LinkRule, RuledLink } from './protocol';
+import { readHead } from './request-head';
 
 /** The most connections to one node. Each uses two file descriptors; eight peers need about fifty connections. */
 const MAX_CONNECTIONS = 200;
+/** etcd sends its request right after it connects. Milliseconds. */
+const PEEK_MS = 50;
 
 /** The connections between the nodes of a cluster, and the faults on them. Nodes go by their peer ports. */
 export class PeerLinks {
@@ -17,6 +20,19 @@ export class PeerLinks {
 
   constructor(isNode: (port: number) => boolean) {
     this.#isNode = isNode;
+  }
+
+  /** Whether the first request of a new connection is for a link that is cut. Leaves the socket paused, with all its bytes. */
+  async isCut(socket: Socket, port: number): Promise<boolean> {
+    if (this.#rules.size === 0) return false;
+    try {
+      const head = readHead(await peek(socket));
+      const direction = head && directionOf(head, port);
+      return direction !== null && this.#ruleOf(direction)?.cut === true;
+    } catch {
+      // `PeerConnection` refuses it.
+      return false;
+    }
   }
 
   /** Forwards a connection to the node at `port`, until it closes. */
@@ -80,4 +96,18 @@ export class PeerLinks {
 
 function nameOf({ from, to }: Direction): string {
   return `${from}>${to}`;
+}
+
+/** The first bytes of a paused socket; none if they do not come at once. */
+function peek(socket: Socket): Promise<Buffer> {
+  return new Promise((resolve) => {
+    const done = (bytes: Buffer) => {
+      clearTimeout(timer);
+      socket.off('data', done).pause();
+      if (bytes.length > 0) socket.unshift(bytes);
+      resolve(bytes);
+    };
+    const timer = setTimeout(done, PEEK_MS, Buffer.alloc(0));
+    socket.on('data', done).resume();
+  });
 }

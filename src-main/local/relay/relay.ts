@@ -69,13 +69,17 @@ export class Relay {
   }
 
   #add(plan: PortPlan): GuardedPort {
-    const port = new GuardedPort(plan, {
-      isShared: () => this.#isShared,
-      forward:
-        plan.kind === 'client'
-          ? forwardClient
-          : (socket, dial) => this.#links.forward(socket, plan.port, dial),
-    });
+    const isShared = () => this.#isShared;
+    const port = new GuardedPort(
+      plan,
+      plan.kind === 'client'
+        ? { isShared, forward: forwardClient }
+        : {
+            isShared,
+            isUnwanted: (socket) => this.#links.isCut(socket, plan.port),
+            forward: (socket, dial) => this.#links.forward(socket, plan.port, dial),
+          },
+    );
     this.#ports.set(plan.port, port);
     return port;
   }

@@ -9,7 +9,7 @@ const ROOT = 0;
 /** Linux lists sockets a page at a time, and can skip a row when others close meanwhile. */
 const TRIES = 3;
 
-/** A table of sockets in /proc. Connections that arrive together share a read, which takes about a millisecond. */
+/** A table of sockets in /proc. Connections that arrive together share a read, which takes a few milliseconds. */
 class SocketTable {
   #reading: Promise<unknown> = Promise.resolve();
   #next: Promise<string> | null = null;
@@ -34,6 +34,8 @@ const TABLES = [new SocketTable('/proc/net/tcp'), new SocketTable('/proc/net/tcp
 /** Whether this process's user or root has the other end of a connection. Only Linux tells, so it is true elsewhere. */
 export async function isFromUserOrRoot(ends: Ends): Promise<boolean> {
   if (process.platform !== 'linux') return true;
+  // A socket that was reset has no address.
+  if (ends.remotePort === undefined) return false;
   for (let tried = 0; tried < TRIES; tried++) {
     for (const table of TABLES) {
       const user = userIn(await table.read(), ends);

@@ -3,7 +3,7 @@ import { flushPromises } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { killed, sampleCluster, up } from '../../members/sample';
-import { fakeEngine, fakeInfo } from '../../rpc/fake-engine.fixture';
+import { fakeEngine, fakeInfo, sampleInfo } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { useClusterActions } from './cluster-actions';
 
@@ -44,7 +44,7 @@ it('stopped nodes that are yet to join are left to the engine, which lets them i
 it.each([false, true])(
   'the switch for other users changes a cluster whose isShared is %s',
   async (isShared) => {
-    fakeInfo.value = { platform: 'linux' };
+    fakeInfo.value = sampleInfo;
     calls.setShared.mockReset().mockResolvedValue(undefined);
     setActivePinia(createPinia());
     useClusterActions().run('share', { ...cluster, isShared });
