@@ -34,13 +34,16 @@ async function relayed(kind: PortPlan['kind'], rulesFor: (port: number) => Ruled
   return { ask, check, share: () => relay.apply({ ...plan, isShared: true }) };
 }
 
-it.each(['client', 'peer'] as const)('a %s port lets another user in only once it is shared', async (kind) => {
-  const { ask, check, share } = await relayed(kind);
-  check.mockResolvedValue(false);
-  expect(await ask(request(1))).toBe('');
-  await share();
-  expect(await ask(request(1))).toBe(request(1));
-});
+it.each(['client', 'peer'] as const)(
+  'a %s port lets another user in only once it is shared',
+  async (kind) => {
+    const { ask, check, share } = await relayed(kind);
+    check.mockResolvedValue(false);
+    expect(await ask(request(1))).toBe('');
+    await share();
+    expect(await ask(request(1))).toBe(request(1));
+  },
+);
 
 it('a request on a cut link is refused without a check of its user, and any other arrives whole', async () => {
   const { ask, check } = await relayed('peer', (to) => [{ from: 1, to, rule: CUT }]);
