@@ -4,7 +4,7 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import { build } from 'vite';
 import { HELPER_ENTRIES } from './src-main/base/programs/helper-entries';
 
-const entries = Object.entries(HELPER_ENTRIES).filter(([, source]) => existsSync(source));
+const entries = Object.entries(HELPER_ENTRIES);
 
 const scriptOf = (name: string) => `out/helpers/${name}.js`;
 /** Lists the files that went into a helper, one a line. */

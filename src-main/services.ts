@@ -90,8 +90,9 @@ export async function openServices(
   const commands = new CommandLog({
     endpointsOf: (id) => remotes.endpointsOf(id),
   });
-  const local = { folder, toolchain, users, refreshMs, launcher, commands, log };
-  const clusters = parts.add(await LocalClusters.open({ ...local, linkThread: launcher.script('links') }));
+  const clusters = parts.add(
+    await LocalClusters.open({ folder, toolchain, users, refreshMs, launcher, commands, log }),
+  );
   const clients = parts.add(new LocalClients(clusters.state, (cluster) => clusters.observer(cluster), log));
   const remotes = parts.add(
     new RemoteConnections({
