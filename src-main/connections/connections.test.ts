@@ -23,5 +23,5 @@ it('gives the address of a local node that is down only to a caller that asks fo
   );
   const local = { kind: 'local', cluster: 'demo' } as const;
   expect((await connections.spec(local)).endpoints).toEqual([running]);
-  expect((await connections.accessToAll(local)).endpoints).toEqual([down, running]);
+  expect((await connections.specOfAll(local)).endpoints).toEqual([down, running]);
 });

@@ -67,11 +67,11 @@ export class Connections {
 
   /** What another thread or process needs to reach the endpoints that this connection's client uses now. PASSWORD_MISSING. */
   async spec(ref: ConnectionRef): Promise<ConnectionSpec> {
-    return { ...(await this.accessToAll(ref)), endpoints: this.client(ref).endpoints };
+    return { ...(await this.specOfAll(ref)), endpoints: this.client(ref).endpoints };
   }
 
   /** As `spec`, but also with the local nodes that are down. Another etcd may answer at their addresses. */
-  async accessToAll(ref: ConnectionRef): Promise<ConnectionSpec> {
+  async specOfAll(ref: ConnectionRef): Promise<ConnectionSpec> {
     return ref.kind === 'local' ? this.#local.spec(ref.cluster) : this.#remote.spec(ref.id);
   }
 

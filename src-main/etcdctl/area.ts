@@ -8,7 +8,7 @@ import { asCurl, asEtcdctl, asJson, curlNeeds } from './key-forms';
 
 interface Needs {
   readonly commands: CommandLog;
-  readonly connections: Pick<Connections, 'accessToAll' | 'client' | 'shell'>;
+  readonly connections: Pick<Connections, 'specOfAll' | 'client' | 'shell'>;
 }
 
 /** Registers the area of the etcdctl log. */
@@ -25,11 +25,11 @@ export function etcdctlArea({ commands: log, connections }: Needs, os: Implement
     }),
     keyAs: os.keyAs.handler(async ({ input: { form, connection, of } }) => {
       if (form !== 'curl') return { text: form === 'json' ? asJson(of) : asEtcdctl(of), needs: null };
-      const access = await connections.accessToAll(connection);
-      if (connection.kind !== 'local') return { text: asCurl(of, access), needs: curlNeeds(access) };
+      const spec = await connections.specOfAll(connection);
+      if (connection.kind !== 'local') return { text: asCurl(of, spec), needs: curlNeeds(spec) };
       // The line takes the first endpoint, so the nodes that run come first.
-      const endpoints = [...connections.client(connection).endpoints, ...access.endpoints];
-      return { text: asCurl(of, { ...access, endpoints }), needs: 'gateway' };
+      const endpoints = [...connections.client(connection).endpoints, ...spec.endpoints];
+      return { text: asCurl(of, { ...spec, endpoints }), needs: 'gateway' };
     }),
   };
   return { router };

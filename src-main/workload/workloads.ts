@@ -10,7 +10,7 @@ import type { Timelines } from '../timeline/timelines';
 import { Workload } from './workload';
 
 interface Needs {
-  readonly connections: Pick<Connections, 'client' | 'accessToAll'>;
+  readonly connections: Pick<Connections, 'client' | 'specOfAll'>;
   readonly clusters: Pick<LocalClusters, 'state'>;
   readonly timelines: Pick<Timelines, 'of'>;
   readonly dataFolder: string;
@@ -27,7 +27,7 @@ export function openWorkloads({ connections, clusters, timelines, dataFolder, ho
   const make = (connection: ConnectionRef) =>
     new Workload({
       client: () => connections.client(connection),
-      target: () => connections.accessToAll(connection),
+      target: () => connections.specOfAll(connection),
       isLocal: connection.kind === 'local',
       quota: () => quotaOf(tuningOf(connection) ?? defaultTuning),
       timeline: timelines.of(connection),

@@ -19,7 +19,7 @@ it.each([
   onTestFinished(() => client.dispose());
   const connections = {
     client: () => client,
-    accessToAll: () => Promise.resolve({ endpoints: [first, second], user: null, tls: null }),
+    specOfAll: () => Promise.resolve({ endpoints: [first, second], user: null, tls: null }),
   };
   const { router } = etcdctlArea({ commands: new CommandLog(), connections }, implementer(silentLog).etcdctl);
   const connection = { kind: 'local', cluster: 'demo' } as const;

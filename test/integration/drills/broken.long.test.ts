@@ -102,7 +102,7 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
         ...services,
         connections: {
           client: (to) => services.connections.client(to),
-          accessToAll: () => Promise.resolve({ endpoints: ['http://127.0.0.1:1'], user: null, tls: null }),
+          specOfAll: () => Promise.resolve({ endpoints: ['http://127.0.0.1:1'], user: null, tls: null }),
         },
       });
       onTestFinished(() => workloads.dispose());
