@@ -40,12 +40,8 @@ export function makePackage(root, format) {
         await electronBuilder(root, ['dir']);
         return archive(root);
       case 'AppImage':
-        // Ours is copied over electron-builder's own start script. In CI it would link files, which replaces none.
-        return electronBuilder(
-          root,
-          ['AppImage', '-c.extraFiles.from=packaging/linux/AppRun', '-c.extraFiles.to=AppRun'],
-          { USE_HARD_LINKS: 'false' },
-        );
+        // Ours replaces the start script that electron-builder writes.
+        return electronBuilder(root, ['AppImage', '-c.extraFiles.from=packaging/linux/AppRun', '-c.extraFiles.to=AppRun']);
       default:
         return electronBuilder(root, [format]);
     }
