@@ -2,7 +2,6 @@
 appId: quorate
 artifactName: quorate-${version}-${os}-${arch}.${ext}
 directories:
-  output: dist
   buildResources: packaging
 publish: null
 

@@ -28,34 +28,38 @@ export function formatsOf(asked, platform = process.platform) {
 }
 
 /**
- * Packs the built app into dist/.
- * @param {string} root @param {string} format
+ * Packs the built app into a folder.
+ * @param {string} root @param {string} format @param {string} folder
  */
-export function makePackage(root, format) {
-  return timed('package', `writing the ${format} into dist/`, async () => {
+export function makePackage(root, format, folder) {
+  return timed('package', `writing the ${format} into ${folder}`, async () => {
     switch (format) {
       case 'deb':
-        return electronBuilder(root, ['deb'], { CUSTOM_FPM_PATH: join(root, 'scripts', 'fpm-deb.mjs') });
+        return electronBuilder(root, folder, ['deb'], { CUSTOM_FPM_PATH: join(root, 'scripts', 'fpm-deb.mjs') });
       case 'tar.gz':
-        await electronBuilder(root, ['dir']);
-        return archive(root);
+        await electronBuilder(root, folder, ['dir']);
+        return archive(root, folder);
       case 'AppImage':
         // Ours replaces the start script that electron-builder writes.
-        return electronBuilder(root, ['AppImage', '-c.extraFiles.from=packaging/linux/AppRun', '-c.extraFiles.to=AppRun']);
+        return electronBuilder(root, folder, ['AppImage', '-c.extraFiles.from=packaging/linux/AppRun', '-c.extraFiles.to=AppRun']);
       default:
-        return electronBuilder(root, [format]);
+        return electronBuilder(root, folder, [format]);
     }
   });
 }
 
-/** @param {string} root @param {string[]} args a target, then options @param {NodeJS.ProcessEnv} [env] */
-async function electronBuilder(root, args, env = {}) {
+/**
+ * @param {string} root @param {string} folder
+ * @param {string[]} args a target, then options @param {NodeJS.ProcessEnv} [env]
+ */
+async function electronBuilder(root, folder, args, env = {}) {
   const command = [
     join(root, 'packaging', 'node_modules', 'electron-builder', 'cli.js'),
     `--${{ linux: 'linux', darwin: 'mac', win32: 'win' }[process.platform]}`,
     ...args,
     '--config=packaging/electron-builder.yml',
     '--publish=never',
+    `-c.directories.output=${folder}`,
     `-c.extraMetadata.homepage=${process.env.QUORATE_HOMEPAGE || NO_HOMEPAGE}`,
     ...runtimeOptions(),
   ];
@@ -79,14 +83,14 @@ function runtimeOptions() {
 }
 
 /** Writes the .tar.gz of the unpacked app. electron-builder would download 7-Zip to do that. */
-async function archive(/** @type {string} */ root) {
+async function archive(/** @type {string} */ root, /** @type {string} */ folder) {
   const { create } = await import('tar');
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const name = `quorate-${version}-linux-${process.arch}`;
   const unpacked = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
   const level = Number(process.env.ELECTRON_BUILDER_COMPRESSION_LEVEL ?? 6);
-  const file = join(root, 'dist', `${name}.tar.gz`);
-  await create({ file, cwd: join(root, 'dist', unpacked), prefix: name, portable: true, gzip: { level } }, [
+  const file = join(folder, `${name}.tar.gz`);
+  await create({ file, cwd: join(folder, unpacked), prefix: name, portable: true, gzip: { level } }, [
     '.',
   ]);
 }
