@@ -3,6 +3,7 @@ import { dirname, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from './steps/build.mjs';
 import { dependencies } from './steps/dependencies.mjs';
+import { undoGlobalLink } from './steps/global-link.mjs';
 import { runMain, sayTo } from './steps/say.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -18,6 +19,7 @@ if (isPacked || !isInClone || isGlobal === 'true') {
     sayTo(process.stderr);
     await dependencies(root);
     await build(root);
+    if (!isInClone) undoGlobalLink(root);
     return 0;
   });
 }
