@@ -9,10 +9,10 @@ import { promisify } from 'node:util';
 import { openPackagedWindow } from './steps/packaged-window.mjs';
 import { say } from './steps/say.mjs';
 
+const run = promisify(execFile);
 const [command, app] = process.argv.slice(2);
 const scratch = mkdtempSync(join(tmpdir(), 'quorate-journey-'));
 const env = { QUORATE_DATA: join(scratch, 'data'), ...process.env };
-const [key, value] = ['greeting', 'hello'].map((text) => Buffer.from(text).toString('base64'));
 
 let window;
 try {
@@ -20,7 +20,7 @@ try {
   equal(cluster.endpoints.length, 3);
   say('create', `${cluster.leader} leads ${cluster.endpoints.join(', ')}`);
 
-  await etcd(cluster, 'put', { key, value });
+  equal(await etcdctl('put', 'greeting', 'hello'), 'OK');
   say('put', 'greeting');
 
   window = app === undefined ? undefined : await openPackagedWindow(app, env);
@@ -33,8 +33,7 @@ try {
   await ringShows(after.leader, 'leader');
   say('kill leader', `${after.leader} took over from ${after.node}`);
 
-  const { kvs } = await etcd(after, 'range', { key });
-  equal(kvs[0].value, value);
+  equal(await etcdctl('get', 'greeting', '--print-value-only'), 'hello');
   say('get', 'the key survived');
 } catch (error) {
   // Printed now, because a failure of the clean-up would hide it.
@@ -51,17 +50,15 @@ async function quorate(/** @type {string[]} */ ...args) {
   // On Windows the command is a batch file, which only a shell can run.
   const shell = process.platform === 'win32';
   const program = shell ? `"${command}"` : command;
-  const { stdout } = await promisify(execFile)(program, [...args, '--json'], { env, shell, cwd: scratch });
+  const { stdout } = await run(program, [...args, '--json'], { env, shell, cwd: scratch });
   return JSON.parse(stdout);
 }
 
-/** Calls the leader through etcd's HTTP gateway, as any program of the user could. */
-async function etcd({ members, leader }, /** @type {'put' | 'range'} */ call, /** @type {object} */ request) {
-  const { endpoint } = members.find(({ name }) => name === leader);
-  const answer = await fetch(`${endpoint}/v3/kv/${call}`, { method: 'POST', body: JSON.stringify(request) });
-  const text = await answer.text();
-  equal(answer.status, 200, text);
-  return JSON.parse(text);
+/** Runs etcdctl as a user would, with the variables of `quorate env`. */
+async function etcdctl(/** @type {string[]} */ ...args) {
+  const { variables } = await quorate('env', '--name', 'journey');
+  const { stdout } = await run('etcdctl', args, { env: { ...env, ...variables } });
+  return stdout.trim();
 }
 
 async function ringShows(/** @type {string} */ node, /** @type {string} */ role) {

@@ -35,13 +35,19 @@ export function makePackage(root, format, folder) {
   return timed('package', `writing the ${format} into ${folder}`, async () => {
     switch (format) {
       case 'deb':
-        return electronBuilder(root, folder, ['deb'], { CUSTOM_FPM_PATH: join(root, 'scripts', 'fpm-deb.mjs') });
+        return electronBuilder(root, folder, ['deb'], {
+          CUSTOM_FPM_PATH: join(root, 'scripts', 'fpm-deb.mjs'),
+        });
       case 'tar.gz':
         await electronBuilder(root, folder, ['dir']);
         return archive(root, folder);
       case 'AppImage':
         // Ours replaces the start script that electron-builder writes.
-        return electronBuilder(root, folder, ['AppImage', '-c.extraFiles.from=packaging/linux/AppRun', '-c.extraFiles.to=AppRun']);
+        return electronBuilder(root, folder, [
+          'AppImage',
+          '-c.extraFiles.from=packaging/linux/AppRun',
+          '-c.extraFiles.to=AppRun',
+        ]);
       default:
         return electronBuilder(root, folder, [format]);
     }
@@ -90,7 +96,5 @@ async function archive(/** @type {string} */ root, /** @type {string} */ folder)
   const unpacked = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
   const level = Number(process.env.ELECTRON_BUILDER_COMPRESSION_LEVEL ?? 6);
   const file = join(folder, `${name}.tar.gz`);
-  await create({ file, cwd: join(folder, unpacked), prefix: name, portable: true, gzip: { level } }, [
-    '.',
-  ]);
+  await create({ file, cwd: join(folder, unpacked), prefix: name, portable: true, gzip: { level } }, ['.']);
 }

@@ -22,7 +22,8 @@ const folder = await scratchFolder();
 let deb: string;
 
 beforeAll(async () => {
-  if (existsSync(COMMAND)) throw new Error('This test would replace the installed Quorate. Remove that first.');
+  if (existsSync(COMMAND))
+    throw new Error('This test would replace the installed Quorate. Remove that first.');
   deb = await buildPackage('deb', folder);
   expect(await installPackages([deb])).toBeNull();
   return async () => {

@@ -29,7 +29,15 @@ describe('the tarball of npm pack', () => {
   beforeAll(async () => {
     const name = await npm('.', 'pack', '--silent', '--pack-destination', folder);
     // No script may run, so nothing can be built.
-    await npm(folder, 'install', '--global', '--prefix', prefix, '--ignore-scripts', join(folder, name.trim()));
+    await npm(
+      folder,
+      'install',
+      '--global',
+      '--prefix',
+      prefix,
+      '--ignore-scripts',
+      join(folder, name.trim()),
+    );
   });
 
   it('installs only the terminal’s module, and no Electron', async () => {
@@ -59,7 +67,14 @@ describe('a git URL', () => {
   beforeAll(async () => {
     const files = await output('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard']);
     for (const file of files.split('\0').filter(existsSync)) await cp(file, join(repository, file));
-    const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgSign=false'];
+    const author = [
+      '-c',
+      'user.name=Test',
+      '-c',
+      'user.email=test@example.com',
+      '-c',
+      'commit.gpgSign=false',
+    ];
     for (const args of [['init'], ['add', '.'], [...author, 'commit', '--quiet', '--message', 'Quorate']])
       await output('git', args, { cwd: repository });
   });
