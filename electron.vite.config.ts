@@ -18,10 +18,12 @@ const minify = { compress: true, mangle: false };
 export default defineConfig({
   main: {
     resolve: { alias: shared },
-    // Where "Check for updates" asks.
-    define: { 'process.env.QUORATE_RELEASES_URL': JSON.stringify(process.env['QUORATE_RELEASES_URL'] ?? '') },
-    // Vite sets this for pages only. Without it, libraries keep their checks for development.
-    define: { 'process.env.NODE_ENV': '"production"' },
+    define: {
+      // Where "Check for updates" asks.
+      'process.env.QUORATE_RELEASES_URL': JSON.stringify(process.env['QUORATE_RELEASES_URL'] ?? ''),
+      // Vite sets this for pages only. Without it, libraries keep their checks for development.
+      'process.env.NODE_ENV': '"production"',
+    },
     plugins: [{ name: 'helpers', writeBundle: buildHelpers }],
     build: {
       target: 'node20',

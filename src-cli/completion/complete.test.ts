@@ -8,7 +8,7 @@ program.command('split').argument('[node...]');
 program.command('env').addOption(new Option('--shell <shell>').choices(['sh', 'fish']));
 program.command('secret', { hidden: true });
 
-const NAMES: Record<string, readonly string[]> = { node: ['n1', 'n2'], cluster: ['dev', 'my cluster'] };
+const NAMES: Record<string, readonly string[]> = { node: ['n1', 'n2'], name: ['dev', 'my cluster'] };
 
 it.each([
   [[''], ['kill', 'split', 'env', 'help']],
@@ -41,6 +41,6 @@ it.each([
     ['sh', 'fish'],
   ],
 ])('%j completes to %j', async (typed, words) => {
-  const found = await candidates(program, typed, (placeholder) => Promise.resolve(NAMES[placeholder] ?? []));
+  const found = await candidates(program, typed, (name) => Promise.resolve(NAMES[name] ?? []));
   expect(found.map(({ word }) => word)).toEqual(words);
 });

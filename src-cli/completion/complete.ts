@@ -8,8 +8,8 @@ export interface Candidate {
   readonly about?: string;
 }
 
-/** The values of an argument or option, by the name of its placeholder, such as `cluster`. */
-type Names = (placeholder: string) => Promise<readonly string[]>;
+/** The values of an argument or option, by its name, such as `node`. */
+type Names = (name: string) => Promise<readonly string[]>;
 
 /** The command that the shells' scripts call with the words up to the cursor. */
 export function completeIn(program: Command): Run<object> {
@@ -34,11 +34,8 @@ export async function candidates(
     words.filter((word) => word !== '='),
   );
   const help = command.createHelp();
-  const valuesOf = async (of: Option | Argument | undefined): Promise<readonly Candidate[]> => {
-    if (!of) return [];
-    const placeholder = 'flags' in of ? (/[<[]([\w-]+)/.exec(of.flags)?.[1] ?? '') : of.name();
-    return (of.argChoices ?? (await names(placeholder))).map((word) => ({ word }));
-  };
+  const valuesOf = async (of: Option | Argument | undefined): Promise<readonly Candidate[]> =>
+    of ? (of.argChoices ?? (await names(of.name()))).map((word) => ({ word })) : [];
   let all: readonly Candidate[];
   if (option) all = await valuesOf(option);
   else if (start.startsWith('-'))

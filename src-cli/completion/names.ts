@@ -10,15 +10,15 @@ const named = v.object({ name: v.string() });
 const cluster = v.object({ ...named.entries, nodes: v.array(named) });
 const connections = v.object({ connections: v.array(named) });
 
-/** The names that a placeholder of the command line can stand for; none for any other placeholder. */
-export async function namesOf(placeholder: string): Promise<readonly string[]> {
-  if (placeholder === 'drill') return [...builtIn.keys()];
-  if (placeholder === 'cluster') return (await clusters()).map(nameOf);
-  if (placeholder === 'node')
+/** The values of the argument or option with this name; none if any value will do. */
+export async function namesOf(name: string): Promise<readonly string[]> {
+  if (name === 'drill') return [...builtIn.keys()];
+  if (name === 'name') return (await clusters()).map(nameOf);
+  if (name === 'node')
     return [
       ...new Set(['leader', 'follower', ...(await clusters()).flatMap(({ nodes }) => nodes.map(nameOf))]),
     ];
-  if (placeholder !== 'connection') return [];
+  if (name !== 'connection') return [];
   const saved = await read(connections, join(dataFolderPath(), 'connections.json'));
   return saved?.connections.map(nameOf) ?? [];
 }

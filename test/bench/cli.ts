@@ -8,9 +8,11 @@ const ROUNDS = 31;
 /** Measures the command from its start to its end, with three nodes running. The floor is `node -e 0`, run in turns with it. */
 export async function cli(): Promise<void> {
   const home = await TestHome.make();
+  // With this variable, every start of Node reads certificates first, which would flatter the ratios.
+  const env = { ...home.env(), NODE_EXTRA_CA_CERTS: undefined };
   const time = (...args: readonly string[]) => {
     const began = performance.now();
-    execFileSync(process.execPath, args, { env: home.env() });
+    execFileSync(process.execPath, args, { env });
     return performance.now() - began;
   };
   try {

@@ -25,6 +25,7 @@ const LINES = [
   ['completion z', '[completion][zsh]'],
   ['explain some', '[explain][some.log]'],
   ['status --name my', '[status][--name][my $(cluster)]'],
+  ['status -c pro', '[status][-c][production]'],
   ['kill al', '[kill][alpha]'],
   ['kill le', '[kill][leader]'],
 ] as const;
@@ -36,6 +37,10 @@ it.each(SHELLS)('%s completes commands, options, files and names', async (shell,
   writeFileSync(
     join(cluster, 'cluster.json'),
     JSON.stringify({ name: 'my $(cluster)', nodes: [{ name: 'alpha' }] }),
+  );
+  writeFileSync(
+    join(home.data, 'connections.json'),
+    JSON.stringify({ connections: [{ name: 'production' }] }),
   );
   writeFileSync(join(home.folder, 'some.log'), '');
   const real = `exec "${process.execPath}" "${CLI}" "$@"`;
@@ -62,7 +67,7 @@ it.each(SHELLS)('%s completes commands, options, files and names', async (shell,
     terminal.kill('SIGKILL');
     await ended;
   }
-  expect(readdirSync(home.data).sort()).toEqual(['clusters', 'etcd']);
+  expect(readdirSync(home.data).sort()).toEqual(['clusters', 'connections.json', 'etcd']);
 });
 
 it('completes the name of a cluster that the engine has saved', { tags: ['long'] }, async () => {
