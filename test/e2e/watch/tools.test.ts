@@ -11,6 +11,7 @@ import { button, seen } from '../../support/screens';
 import { until } from '../../support/until';
 import { openArea } from '../../support/views/area';
 import { ConnectionView } from '../../support/views/connection-view';
+import { KeysView } from '../../support/views/keys-view';
 import { WatchView } from '../../support/views/watch-view';
 
 let home: TestHome;
@@ -162,4 +163,28 @@ it('a watch and its alert are there after a restart, and the log says from which
   await view.untilRows(2);
   await button(page, 'Alerts (1)').click();
   await seen(page, 'Fired once');
+});
+
+const inBase64 = btoa('{"load":96,"zone":"a"}');
+
+it('its filter is there too, and finds the field in base64 and in YAML', async () => {
+  for (const value of ['load: 3', inBase64, 'load: 97']) await cluster.etcdctl(['put', '/b', value]);
+  await view.value('load: 97').waitFor();
+  await view.untilRows(4);
+});
+
+it('a copied value that is pasted over another is stored as it was', async () => {
+  if (app.host === 'serve') await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await view.value(inBase64).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'Copy value' }).click();
+  await seen(page, 'Value copied');
+  await cluster.etcdctl(['put', 'plain', 'oops']);
+  const keys = new KeysView(page);
+  await keys.open();
+  await keys.show('plain');
+  await keys.value.click();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.press('ControlOrMeta+v');
+  await keys.save();
+  await expect.poll(() => cluster.etcdctl(['get', 'plain'])).toContain(inBase64);
 });
