@@ -31,8 +31,8 @@ export interface Engine extends Disposable {
   /** What `dispose` would interrupt or lose right now. */
   risks(): Promise<Risk[]>;
   /**
-   * Stops the clusters that are not set to keep running, and disposes of everything else. Takes 5 s at most,
-   * whatever happens.
+   * Stops the clusters that are not set to keep running, and disposes of everything else. In the background host, it stops
+   * no cluster. Takes 5 s at most, whatever happens.
    */
   dispose(): Promise<void>;
 }
@@ -48,6 +48,10 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
   const parts = new DisposableStore();
   try {
     const services = await openServices(options, parts);
+    const { clusters } = services;
+    const closeClusters = () => (options.host.kind === 'background' ? clusters.leave() : clusters.close());
+    // Also when an area fails to open.
+    parts.defer(closeClusters);
     const areas: Area<unknown>[] = [];
     const router = await openAreas(services, (area) => {
       areas.push(area);
@@ -58,11 +62,11 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
     return {
       router,
       running: () => {
-        const { ending, state } = services.clusters;
+        const { ending, state } = clusters;
         const staying = state.value.clusters.filter((each) => isRunning(each) && !ending.includes(each));
         return { ending: namesOf(ending), staying: namesOf(staying), restarting: [] };
       },
-      hasRunningCluster: derived(services.clusters.state, ({ clusters }) => clusters.some(isRunning)),
+      hasRunningCluster: derived(clusters.state, (now) => now.clusters.some(isRunning)),
       lookFirstIn: (searchPath) => services.toolchain.lookFirstIn(searchPath),
       risks: async () =>
         (await Promise.all(areas.map(async (area) => area.risk?.()))).flatMap((risk) => risk ?? []),
@@ -70,7 +74,7 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
         // Jobs are cancelled before their clusters and clients go, which would make them fail.
         void services.jobs.dispose();
         // Nodes get the full time limit; a shell that won't exit must not use it up. `parts` reports how they ended.
-        services.clusters.close().catch(() => undefined);
+        closeClusters().catch(() => undefined);
         return disposeWithin(DISPOSE_LIMIT_MS, parts.dispose(), log);
       },
     };
