@@ -17,8 +17,6 @@ export interface RunningClusters {
   readonly ending: readonly string[];
   /** Clusters that keep running. */
   readonly staying: readonly string[];
-  /** The `staying` clusters that must restart a node to keep running. */
-  readonly restarting: readonly string[];
 }
 
 export interface Engine extends Disposable {
@@ -64,7 +62,7 @@ export async function startEngine(options: EngineOptions): Promise<Engine> {
       running: () => {
         const { ending, state } = clusters;
         const staying = state.value.clusters.filter((each) => isRunning(each) && !ending.includes(each));
-        return { ending: namesOf(ending), staying: namesOf(staying), restarting: [] };
+        return { ending: namesOf(ending), staying: namesOf(staying) };
       },
       hasRunningCluster: derived(clusters.state, (now) => now.clusters.some(isRunning)),
       lookFirstIn: (searchPath) => services.toolchain.lookFirstIn(searchPath),

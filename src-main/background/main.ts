@@ -1,6 +1,6 @@
+import { exitCodeOf } from '../base/host/exit-codes';
 import { startupErrorText } from '../base/host/startup-error';
 import { DisposableStore } from '../base/lifecycle';
-import { endOnSignals, exitCodeOf, fail } from '../hosting/exit';
 import { headlessHost } from '../hosting/headless-host';
 import { startHost } from '../hosting/start-host';
 import { isNeeded } from './needed';
@@ -9,7 +9,10 @@ import { isNeeded } from './needed';
 
 async function main(dataFolder: string): Promise<void> {
   const store = new DisposableStore();
-  const end = endOnSignals(store);
+  const end = (code = 0) => {
+    if (!store.disposed) void store.dispose().finally(() => process.exit(code));
+  };
+  for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.on(signal, () => end());
   try {
     const host = { ...headlessHost(__dirname, false), kind: 'background' } as const;
     const { engine, clients, log } = await startHost(dataFolder, host, store);
@@ -31,8 +34,8 @@ async function main(dataFolder: string): Promise<void> {
     });
     endIfNotNeeded();
   } catch (error) {
-    await store.dispose().catch(() => undefined);
-    fail(startupErrorText(error), exitCodeOf(error));
+    process.stderr.write(`${startupErrorText(error)}\n`);
+    end(exitCodeOf(error));
   }
 }
 

@@ -5,7 +5,7 @@ import type { ContractRouterClient } from '@orpc/contract';
 import type { contract } from '@shared/contract/contract';
 import { version } from '../../package.json';
 import { dataFolderPath } from '../base/files/data-folder-path';
-import { control } from '../base/texts/en-control';
+import { texts } from '../base/texts';
 import { wire } from '../rpc/wire';
 import { askToHandOver, dialHost, type HostConnection } from './dial';
 import type { MessageSocket, Role } from './protocol';
@@ -36,7 +36,7 @@ export async function withEngine<T>(
   options: ClientOptions = {},
 ): Promise<T> {
   const done = await attempt(await connectToOwnVersion('command', options, true), work);
-  if (!done) throw new EngineUnavailable(control.lost);
+  if (!done) throw new EngineUnavailable(texts.control.lost);
   return done.result;
 }
 
@@ -59,7 +59,7 @@ export async function followEngine<T>(
 async function attempt<T>(socket: MessageSocket, work: (engine: EngineClient) => Promise<T>) {
   // oRPC would wait for ever for the answer to a call that starts after the close.
   const refuseWhenClosed = <R>({ next }: { next: () => Promise<R> }) =>
-    socket.isOpen ? next() : Promise.reject(new EngineUnavailable(control.lost));
+    socket.isOpen ? next() : Promise.reject(new EngineUnavailable(texts.control.lost));
   const link = new RPCLink({ ...wire, port: socket, interceptors: [refuseWhenClosed] });
   try {
     return { result: await work(createORPCClient(link)) };
@@ -84,6 +84,7 @@ async function connectToOwnVersion(role: Role, options: ClientOptions, mayReplac
     socket.close();
     const isReplaced = mayReplace && greeting.host === 'background';
     if (isReplaced) await askToHandOver(dataFolder, deadline);
-    if (!isReplaced || deadline.aborted) throw new EngineUnavailable(control.otherVersion(greeting, version));
+    if (!isReplaced || deadline.aborted)
+      throw new EngineUnavailable(texts.control.otherVersion(greeting, version));
   }
 }

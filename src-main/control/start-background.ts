@@ -4,7 +4,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { FOLDER_TAKEN } from '../base/host/exit-codes';
 import { Launcher } from '../base/programs/launcher';
 import { texts } from '../base/texts';
-import { control } from '../base/texts/en-control';
 import { dialHost, type HostConnection } from './dial';
 import type { Role } from './protocol';
 import { EngineUnavailable } from './unavailable';
@@ -26,7 +25,7 @@ export async function startAndDial(
   role: Role,
   deadline: AbortSignal,
 ): Promise<HostConnection> {
-  let refusal = control.noAnswer(dataFolder);
+  let refusal = texts.control.noAnswer(dataFolder);
   while (!deadline.aborted) {
     const host = launch(new Launcher(build), dataFolder);
     try {
@@ -38,7 +37,7 @@ export async function startAndDial(
     const exit = host.exit();
     // With code 0, it has handed over to a window already.
     if (exit === null || exit.code === 0) continue;
-    refusal = exit.said || control.ended(dataFolder);
+    refusal = exit.said || texts.control.ended(dataFolder);
     if (exit.code !== FOLDER_TAKEN) break;
   }
   throw new EngineUnavailable(refusal);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { dataFolderPath } from '../base/files/data-folder';
+import { dataFolderPath } from '../base/files/data-folder-path';
 import { runProgram } from '../base/programs/run';
 import { chosenEtcds } from '../settings/chosen-etcd';
 import { findEtcds } from '../toolchain/find';

@@ -1,6 +1,5 @@
 import { errorText, Failure } from '../failure';
 import { texts } from '../texts';
-import { control } from '../texts/en-control';
 
 /**
  * Explains in a sentence or two why the app could not start, and what to do. The text goes to a terminal or a native
@@ -11,7 +10,7 @@ export function startupErrorText(error: unknown): string {
   if (!(error instanceof Failure)) return say.failed(errorText(error));
   const { code, data } = error.value;
   if (code === 'DATA_FOLDER_LOCKED')
-    return data.host === 'background' ? control.busy(data.pid, data.path) : say.locked(data);
+    return data.host === 'background' ? texts.control.busy(data.pid, data.path) : say.locked(data);
   if (code === 'DATA_FOLDER_NEWER') return say.newer(data.path);
   if (code === 'DATA_FOLDER_NOT_YOURS') return say.notYours(data.path);
   if (code === 'NOT_PERMITTED') return say.notPermitted(data.action, data.path);
