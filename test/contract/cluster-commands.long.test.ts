@@ -105,7 +105,7 @@ it('down keeps a node that runs on deleted files, unless it is forced', async ()
 
 it('up downloads an etcd that is missing, and says why when it cannot', async () => {
   const server = await forTest(ReleaseServer.start({ etcd: firstEtcd(), fault: 'no-release' }));
-  const { home, quorate, json } = await shellUser([], {
+  const { home, quorate, json, onTerminal } = await shellUser([], {
     QUORATE_RELEASE_BASE: server.base,
     PATH: '/nowhere',
   });
@@ -114,7 +114,14 @@ it('up downloads an etcd that is missing, and says why when it cannot', async ()
     code: 2,
     stderr: expect.stringContaining('its path with --etcd'),
   });
+
+  server.fault = 'slow';
+  const { screen, type, ended } = onTerminal(...args);
+  await until('it shows its progress', () => (server.release(), /B of [\d.]+\sMB/.test(screen())));
+  type('\x03');
+  expect(await ended).toBe(130);
   expect((await json('ls')).clusters).toEqual([]);
+
   server.fault = 'none';
   expect(await quorate(...args)).toMatchObject({
     code: 0,

@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
-import { spawn } from '@lydell/node-pty';
 import { expect, it } from 'vitest';
 import { withEngine } from '../../src-main/control/client';
-import { CLI, runCli } from '../support/cli';
+import { runCli } from '../support/cli';
 import { startCluster } from '../support/etcd/etcd';
 import { enableAuth, startTlsCluster } from '../support/etcd/secured';
 import { forTest, kept } from '../support/for-test';
@@ -32,7 +31,7 @@ it('status and env take etcdctl’s flags and variables for TLS', async () => {
 }, 120_000);
 
 it('a password comes from a flag, a variable, the engine or the terminal, and env prints no saved one', async () => {
-  const { home, env, quorate } = await shellUser();
+  const { home, env, quorate, onTerminal } = await shellUser();
   const cluster = await forTest(startCluster({ size: 1 }));
   await enableAuth(cluster);
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
@@ -68,13 +67,10 @@ it('a password comes from a flag, a variable, the engine or the terminal, and en
     ['secr\x03', 130],
     ['\x04', 2],
   ] as const) {
-    const terminal = spawn(process.execPath, [CLI, ...prod], { env });
-    let screen = '';
-    terminal.onData((text) => (screen += text));
-    const ended = new Promise((done) => terminal.onExit(({ exitCode }) => done(exitCode)));
-    await until('it asks', () => screen.includes('Password of root: '));
-    terminal.write(typed);
-    expect(await ended, screen).toBe(code);
-    expect(screen).not.toContain('secr');
+    const { screen, type, ended } = onTerminal(...prod);
+    await until('it asks', () => screen().includes('Password of root: '));
+    type(typed);
+    expect(await ended, screen()).toBe(code);
+    expect(screen()).not.toContain('secr');
   }
 }, 120_000);

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { spawn } from '@lydell/node-pty';
 import { onTestFinished } from 'vitest';
 import { TestHome } from './app/home';
 import { CLI, runCli } from './cli';
@@ -20,7 +21,15 @@ export async function shellUser(etcds?: readonly EtcdFolder[], variables: NodeJS
     const lines = `set -e\nquorate() { '${process.execPath}' '${CLI}' "$@"; }\n${script}`;
     return (await promisify(execFile)('sh', ['-c', lines], { env })).stdout;
   };
-  return { home, env, quorate, json, sh };
+  /** Starts the command on a terminal. */
+  const onTerminal = (...args: string[]) => {
+    const terminal = spawn(process.execPath, [CLI, ...args], { env, name: 'xterm' });
+    let screen = '';
+    terminal.onData((text) => (screen += text));
+    const ended = new Promise<number>((done) => terminal.onExit(({ exitCode }) => done(exitCode)));
+    return { screen: () => screen, type: (text: string) => terminal.write(text), ended };
+  };
+  return { home, env, quorate, json, sh, onTerminal };
 }
 
 /** The parts of the commands' JSON that tests read. */
