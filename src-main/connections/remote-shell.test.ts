@@ -2,9 +2,10 @@ import { specOf } from '@shared/connection-spec';
 import type { MemberRow } from '@shared/contract/members';
 import { expect, it } from 'vitest';
 import { Failure } from '../base/failure';
+import { LiveValue } from '../base/live';
 import { answeredRow } from '../members/rows.fixture';
 import type { ConnectionRecord } from './records';
-import { remoteShell, type RemoteShellOptions } from './remote-shell';
+import { type ConnectionNow, following, remoteShell, type RemoteShellOptions } from './remote-shell';
 
 const plain: ConnectionRecord = {
   id: 'c',
@@ -133,4 +134,15 @@ it.each([
     signsInAt: [endpoint],
     notes,
   });
+});
+
+it('leaves out an endpoint while the client does, unless the shell is for that member', () => {
+  const known = { record: plain, newPassword: null, clusters: [], formerClusters: [], formerSpares: [] };
+  const now = new LiveValue<ConnectionNow>({ ...known, spares: ['http://a:2379'] });
+  const shell = following(shellOf(plain, asked), plain, now);
+  expect([shell.env['ETCDCTL_ENDPOINTS'], shell.endpoints?.value]).toEqual(['http://b:2379', 'http://b:2379']);
+  const ofMember = following(shellOf(plain, { ...asked, member: 'http://a:2379' }), plain, now);
+  expect(ofMember.endpoints?.value).toBe('http://a:2379');
+  now.value = { ...known, spares: [] };
+  expect(shell.endpoints?.value).toBe('http://a:2379,http://b:2379');
 });

@@ -118,11 +118,16 @@ export interface ConnectionNow {
   readonly clusters: readonly ClusterGroup[];
   /** The same for the endpoints that it had before a change. */
   readonly formerClusters: readonly ClusterGroup[];
+  /** The endpoints that its client does not use: see `ClusterIdentity.isSpare`. */
+  readonly spares: readonly string[];
+  /** The same before a change. */
+  readonly formerSpares: readonly string[];
 }
 
 /**
  * Lets a shell that began with the record `before` follow its connection. Its etcdctl is blocked while its endpoints
- * lead to different clusters. Choosing one cluster does not unblock it, because the shell keeps its endpoints.
+ * lead to different clusters. Choosing one cluster does not unblock it, because the shell keeps its endpoints. Like the client,
+ * it leaves out spare endpoints.
  */
 export function following(
   shell: ConnectionShell,
@@ -139,10 +144,19 @@ export function following(
     else if (now.record.name !== before.name) notes.push({ kind: 'renamed', name: now.record.name });
     return notes;
   });
-  const endpoints = derived(liveNotes, (notes) =>
-    notes.some(({ kind }) => kind === 'differentClusters') ? NOBODY : own,
-  );
-  return { ...shell, liveNotes, endpoints };
+  const endpoints = derived(connection, ({ spares, formerSpares }) => {
+    const kinds = liveNotes.value.map(({ kind }) => kind);
+    if (kinds.includes('differentClusters')) return NOBODY;
+    return without(own, kinds.includes('outdated') ? formerSpares : spares);
+  });
+  const env = { ...shell.env, ETCDCTL_ENDPOINTS: without(own, connection.value.spares) };
+  return { ...shell, env, liveNotes, endpoints };
+}
+
+/** Takes and returns endpoints as in ETCDCTL_ENDPOINTS. A shell for one member keeps it, even if it is spare. */
+function without(asked: string, spares: readonly string[]): string {
+  const used = asked.split(',').filter((endpoint) => !spares.includes(endpoint));
+  return used.length > 0 ? used.join(',') : asked;
 }
 
 /** Whether endpoints, as in ETCDCTL_ENDPOINTS, lead to more than one of the clusters. */

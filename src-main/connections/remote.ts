@@ -33,11 +33,13 @@ export class Remote implements Disposable {
   #renewals: Disposable | null = null;
 
   constructor(record: ConnectionRecord, options: RemoteOptions) {
-    this.#now = new LiveValue<ConnectionNow>({ record, newPassword: null, clusters: [], formerClusters: [] });
+    this.#now = new LiveValue<ConnectionNow>({ record, newPassword: null, clusters: [], formerClusters: [], spares: [], formerSpares: [] });
     this.#options = options;
     this.#lineage.keep(record.endpoints);
     const { clusters } = this.#lineage;
     clusters.onChange(() => (this.#now.value = { ...this.#now.value, clusters: clusters.value ?? [] }));
+    const { spares } = this.#lineage.clusterIdentity;
+    spares.onChange(() => (this.#now.value = { ...this.#now.value, spares: spares.value }));
   }
 
   get now(): Live<ConnectionNow> {
@@ -102,12 +104,13 @@ export class Remote implements Disposable {
    * reconnect. `password` is null when none was typed.
    */
   change(record: ConnectionRecord, password: string | null): void {
-    const { record: before, newPassword, clusters, formerClusters } = this.#now.value;
+    const { record: before, newPassword, clusters, formerClusters, spares, formerSpares } = this.#now.value;
     this.#now.value = {
+      ...this.#now.value,
       record,
       newPassword: password ?? (record.user === before.user ? newPassword : null),
-      clusters,
       formerClusters: clusters.length > 0 ? clusters : formerClusters,
+      formerSpares: spares.length > 0 ? spares : formerSpares,
     };
     const isSame = password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record));
     // Only new connections can show that an endpoint no longer leads to several clusters.

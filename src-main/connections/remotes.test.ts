@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ConnectionDraft } from '@shared/contract/connections';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { TestCa } from '../../test/support/etcd/certificates';
 import type { Secrets } from '../base/host/capabilities';
 import { silentLog } from '../base/log';
 import { RemoteConnections } from './remotes';
@@ -51,6 +52,16 @@ function onDisk(): string {
 }
 
 describe('a connection', () => {
+  it('gives a copied command the same PEM file as the terminal, for a certificate in another form', async () => {
+    const [{ file }, ca] = [new TestCa(folder), join(folder, 'ca.b64')];
+    writeFileSync(ca, readFileSync(file, 'base64'));
+    const remotes = open(weak);
+    const id = await remotes.save(null, { ...draft, endpoints: ['https://127.0.0.1:1'], tls: { ...tls, ca } });
+    const copy = (await remotes.spec(id)).tls?.ca ?? '';
+    expect(readFileSync(copy)).toEqual(readFileSync(file));
+    expect((await remotes.shell(id, null)).env['ETCDCTL_CACERT']).toBe(copy);
+  });
+
   it('is there again after a restart, its password only as the store has encrypted it', async () => {
     const id = await open(weak).save(null, draft);
     expect(onDisk()).not.toContain('wonder:land');

@@ -118,10 +118,11 @@ export class RemoteConnections implements Disposable {
     return this.#get(id).members;
   }
 
-  /** See `Connections.accessToAll`. NOT_FOUND, PASSWORD_MISSING. */
+  /** See `Connections.specOfAll`. Its certificates are PEM files, which curl can read, too. NOT_FOUND, PASSWORD_MISSING. */
   async spec(id: string): Promise<ConnectionSpec> {
     const { record } = this.#get(id);
-    return specOf(record, record.user === null ? '' : await this.#password(record));
+    const tls = this.#pemFiles.inPem(record.tls);
+    return specOf({ ...record, tls }, record.user === null ? '' : await this.#password(record));
   }
 
   /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member, READ_ONLY. */

@@ -11,12 +11,12 @@ import { localShells } from '../../src-main/local/shell';
 import { loadNodePty } from '../../src-main/terminal/node-pty';
 import { Terminals } from '../../src-main/terminal/terminals';
 import { cleanEnv } from '../support/etcd/clean-env';
-import { scenarioEtcds, startCluster } from '../support/etcd/etcd';
+import { scenarioEtcds, startCluster, twin } from '../support/etcd/etcd';
 import { allNodes, LocalFixture, nodeOf, nodeState, plan, startedCluster } from '../support/local-clusters';
 import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 import { until } from '../support/until';
-import { forTest } from '../support/for-test';
+import { forTest, kept } from '../support/for-test';
 
 /** Prints OK, or where etcdctl found nobody. */
 const PUT = 'etcdctl put foo ours --command-timeout=1s 2>&1 | grep -o "^OK\\|no-node-runs"';
@@ -197,4 +197,23 @@ it('a terminal whose endpoints lead to different clusters writes to none, also a
   for (const screen of [ofOne, await open(null)])
     expect(await says(screen, 'etcdctl put foo bar | grep OK')).toBe('OK');
   expect(noted()).toEqual([true, false, false]);
+});
+
+it('a shell gets only one of two idle clusters with the same IDs, also after its connection has changed', async () => {
+  const twins = await Promise.all([1, 2].map(() => forTest(startCluster({ size: 1, flags: twin }))));
+  const endpoints = twins.flatMap((cluster) => cluster.endpoints);
+  const dataFolder = await mkdtemp(join(tmpdir(), 'quorate-test-terminal-'));
+  onTestFinished(() => rm(dataFolder, { recursive: true }));
+  const etcdctl = () => Promise.resolve(null);
+  const remotes = kept(new RemoteConnections({ dataFolder, secrets: null, intervalMs: () => 250, etcdctl, log: silentLog }));
+  const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
+  const draft = { name: 'twins', colour: 'teal', user: null, password: null, tls, roundTripMs: 2000 } as const;
+  const id = await remotes.save(null, { ...draft, endpoints });
+  const asked = (await remotes.shell(id, null)).endpoints;
+  if (asked) kept(asked.onChange(() => undefined));
+
+  const used = await until('one endpoint is left', () => endpoints.find((each) => each === asked?.value));
+  expect((await remotes.client(id).pick()).endpoint).toBe(used);
+  await remotes.save(id, { ...draft, endpoints: [used] });
+  expect(asked?.value).toBe(used);
 });
