@@ -85,7 +85,7 @@ function start(): void {
           </UiButton>
           <div role="group" :aria-label="t('toolchain.download.offered')" class="flex items-center gap-1">
             <span class="text-xs text-ink-muted">{{ t('toolchain.download.offered') }}</span>
-            <UiButton v-for="each in offered" :key="each" size="sm" variant="ghost" @click="text = each">
+            <UiButton v-for="each in offered" :key="each" size="sm" @click="text = each">
               {{ each }}
             </UiButton>
           </div>

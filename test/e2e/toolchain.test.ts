@@ -53,7 +53,7 @@ describe('a window without an etcd', () => {
 
   it('downloads from the mirror that was saved in the settings', async () => {
     const { page } = app;
-    await page.getByRole('navigation').getByRole('button', { name: 'Settings' }).click();
+    await page.getByRole('button', { name: 'Settings' }).first().click();
     await page.getByLabel('Mirror for downloads').fill(`${server.base}/of-the-company`);
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'Save', exact: true, disabled: true }).waitFor();
