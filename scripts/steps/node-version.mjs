@@ -1,13 +1,11 @@
 import { StepFailed } from './say.mjs';
 
-const WANTED = [20, 19];
-
-/** Refuses a Node older than 20.19, which Vite and Electron's installer need. */
+/** Refuses a Node outside `^20.19 || >=22.12`. Only these can `require` an ES module, which Vite and Electron's installer need. */
 export function checkNode(version = process.versions.node) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major > WANTED[0] || (major === WANTED[0] && minor >= WANTED[1])) return;
+  if ((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22) return;
   throw new StepFailed(
-    `this is Node ${version}, and Quorate needs ${WANTED.join('.')} or newer`,
+    `this is Node ${version}, and Quorate needs Node 20 from 20.19 on, or 22.12 or newer`,
     'install a newer Node (https://nodejs.org), then run the same command again',
   );
 }

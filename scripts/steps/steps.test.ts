@@ -5,10 +5,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fingerprint } from './build.mjs';
 import { outOfDate } from './dependencies.mjs';
-import { installedElectron } from './electron.mjs';
+import { electron, installedElectron } from './electron.mjs';
 import { alone } from './lock.mjs';
 import { checkNode } from './node-version.mjs';
 import { run } from './process.mjs';
@@ -30,7 +30,7 @@ describe("Node's version", () => {
   it.each(['20.19.0', '20.20.2', '22.12.0', '24.3.1'])('%s will do', (version) => {
     expect(() => checkNode(version)).not.toThrow();
   });
-  it.each(['18.20.4', '20.18.3'])('%s is refused, with what to do', (version) => {
+  it.each(['18.20.4', '20.18.3', '21.7.3', '22.11.0'])('%s is refused, with what to do', (version) => {
     expect(() => checkNode(version)).toThrow(`this is Node ${version}`);
   });
 });
@@ -197,6 +197,18 @@ describe('an etcd', () => {
 });
 
 describe("Electron's runtime", () => {
+  it('is downloaded through the proxy of a company', async () => {
+    for (const name of ['ELECTRON_OVERRIDE_DIST_PATH', 'ELECTRON_GET_USE_PROXY']) vi.stubEnv(name, undefined);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    file('node_modules/electron/package.json', { version: '45.4.1' });
+    const executable = file('node_modules/electron/dist/electron', '');
+    file(
+      'node_modules/electron/install.js',
+      `if (!process.env.ELECTRON_GET_USE_PROXY) throw new Error('connect ETIMEDOUT');
+       require('node:fs').writeFileSync(__dirname + '/dist/version', '45.4.1');`,
+    );
+    expect(await electron(folder)).toEqual({ executable });
+  });
   it('is the one that ELECTRON_OVERRIDE_DIST_PATH names', () => {
     const executable = file('runtime/electron', '', 0o755);
     expect(installedElectron(folder, { ELECTRON_OVERRIDE_DIST_PATH: dirname(executable) })).toEqual({

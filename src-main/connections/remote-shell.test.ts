@@ -140,7 +140,10 @@ it('leaves out an endpoint while the client does, unless the shell is for that m
   const known = { record: plain, newPassword: null, clusters: [], formerClusters: [], formerSpares: [] };
   const now = new LiveValue<ConnectionNow>({ ...known, spares: ['http://a:2379'] });
   const shell = following(shellOf(plain, asked), plain, now);
-  expect([shell.env['ETCDCTL_ENDPOINTS'], shell.endpoints?.value]).toEqual(['http://b:2379', 'http://b:2379']);
+  expect([shell.env['ETCDCTL_ENDPOINTS'], shell.endpoints?.value]).toEqual([
+    'http://b:2379',
+    'http://b:2379',
+  ]);
   const ofMember = following(shellOf(plain, { ...asked, member: 'http://a:2379' }), plain, now);
   expect(ofMember.endpoints?.value).toBe('http://a:2379');
   now.value = { ...known, spares: [] };

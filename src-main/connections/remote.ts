@@ -33,7 +33,14 @@ export class Remote implements Disposable {
   #renewals: Disposable | null = null;
 
   constructor(record: ConnectionRecord, options: RemoteOptions) {
-    this.#now = new LiveValue<ConnectionNow>({ record, newPassword: null, clusters: [], formerClusters: [], spares: [], formerSpares: [] });
+    this.#now = new LiveValue<ConnectionNow>({
+      record,
+      newPassword: null,
+      clusters: [],
+      formerClusters: [],
+      spares: [],
+      formerSpares: [],
+    });
     this.#options = options;
     this.#lineage.keep(record.endpoints);
     const { clusters } = this.#lineage;

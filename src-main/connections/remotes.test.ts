@@ -56,7 +56,11 @@ describe('a connection', () => {
     const [{ file }, ca] = [new TestCa(folder), join(folder, 'ca.b64')];
     writeFileSync(ca, readFileSync(file, 'base64'));
     const remotes = open(weak);
-    const id = await remotes.save(null, { ...draft, endpoints: ['https://127.0.0.1:1'], tls: { ...tls, ca } });
+    const id = await remotes.save(null, {
+      ...draft,
+      endpoints: ['https://127.0.0.1:1'],
+      tls: { ...tls, ca },
+    });
     const copy = (await remotes.spec(id)).tls?.ca ?? '';
     expect(readFileSync(copy)).toEqual(readFileSync(file));
     expect((await remotes.shell(id, null)).env['ETCDCTL_CACERT']).toBe(copy);

@@ -205,9 +205,18 @@ it('a shell gets only one of two idle clusters with the same IDs, also after its
   const dataFolder = await mkdtemp(join(tmpdir(), 'quorate-test-terminal-'));
   onTestFinished(() => rm(dataFolder, { recursive: true }));
   const etcdctl = () => Promise.resolve(null);
-  const remotes = kept(new RemoteConnections({ dataFolder, secrets: null, intervalMs: () => 250, etcdctl, log: silentLog }));
+  const remotes = kept(
+    new RemoteConnections({ dataFolder, secrets: null, intervalMs: () => 250, etcdctl, log: silentLog }),
+  );
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-  const draft = { name: 'twins', colour: 'teal', user: null, password: null, tls, roundTripMs: 2000 } as const;
+  const draft = {
+    name: 'twins',
+    colour: 'teal',
+    user: null,
+    password: null,
+    tls,
+    roundTripMs: 2000,
+  } as const;
   const id = await remotes.save(null, { ...draft, endpoints });
   const asked = (await remotes.shell(id, null)).endpoints;
   if (asked) kept(asked.onChange(() => undefined));
