@@ -34,7 +34,7 @@ import {
 } from '../etcd/calls/kv';
 import { txnSince, wentBack } from '../etcd/calls/txn-since';
 import { namingOldest } from '../etcd/watch/oldest-revision';
-import { valueForWindow } from '../base/bytes/truncate';
+import { valueForWindow } from '../base/bytes/value-for-window';
 import type { Log } from '../base/log';
 import type { PutAction } from './etcdctl';
 import { rangesOf, some } from './folder';

@@ -1,5 +1,3 @@
-import { MAX_VALUE } from '@shared/contract/values';
-import { Failure } from '../failure';
 import type { EtcdctlCommand } from '../etcdctl/recorder';
 
 /**
@@ -39,14 +37,6 @@ function startOf(bytes: Uint8Array): Uint8Array {
   // Moves back to the start of a UTF-8 character, by three bytes at most.
   while (end > KEPT_START - 3 && ((bytes[end] ?? 0) & 0xc0) === 0x80) end--;
   return bytes.slice(0, end);
-}
-
-/** A copy of a value for a window. VALUE_TOO_LARGE. */
-export function valueForWindow(value: Uint8Array): Uint8Array {
-  const [mib, limitMib] = [Math.ceil(value.length / 2 ** 20), MAX_VALUE / 2 ** 20];
-  if (mib > limitMib) throw new Failure('VALUE_TOO_LARGE', { mib, limitMib });
-  // A Buffer's own `slice` would not copy.
-  return new Uint8Array(value);
 }
 
 /** The default limit for text from outside, such as a server's name or a program's error. Characters. */

@@ -2,7 +2,7 @@ import { MAX_PATH } from '@shared/contract/keys';
 import { type CutBytes, ROW_BYTES, type WatchEvent, type WatchRow } from '@shared/contract/watch';
 import { type KeyChangeKind, keyChanges } from '@shared/contract/watch-rules';
 import { Failure } from '../../base/failure';
-import { valueForWindow } from '../../base/bytes/truncate';
+import { valueForWindow } from '../../base/bytes/value-for-window';
 import { maskedStart } from '../../base/secrets/verdict';
 import { hexId } from '../../etcd/ids';
 import { place } from './event-chunk';
