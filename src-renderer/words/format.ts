@@ -117,10 +117,12 @@ export function formatClockMs(at: string | null): string {
   return `${two(date.getHours())}:${two(date.getMinutes())}:${two(date.getSeconds())}.${ms}`;
 }
 
-const collator = new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
+/** Made on first use, because most commands sort nothing. */
+let collator: Intl.Collator | undefined;
 
 /** Compares two texts for sorting: figures in them by their value, upper and lower case alike. */
 export function compareTexts(one: string, other: string): number {
+  collator ??= new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
   return collator.compare(one, other);
 }
 
