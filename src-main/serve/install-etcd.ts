@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { dataFolderPath, openDataFolder } from '../base/files/data-folder';
+import { openDataFolder } from '../base/files/data-folder';
+import { dataFolderPath } from '../base/files/data-folder-path';
 import { errorText, Failure } from '../base/failure';
 import { installRelease } from '../toolchain/install';
 import { Prober } from '../toolchain/probe';

@@ -19,8 +19,6 @@ export interface DataFolder extends Disposable {
   tellAddress(address: string): Promise<void>;
 }
 
-export { dataFolderPath } from './data-folder-path';
-
 /**
  * Opens the data folder for one engine, and creates it when it does not exist. Makes it private to its user. Keeps
  * other copies and hosts of the app out until `dispose` or the end of this process.
