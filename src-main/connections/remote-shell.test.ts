@@ -1,4 +1,4 @@
-import { specOf } from '@shared/connection-spec';
+import { specOf } from '@shared/contract/connection-spec';
 import type { MemberRow } from '@shared/contract/members';
 import { expect, it } from 'vitest';
 import { Failure } from '../base/failure';

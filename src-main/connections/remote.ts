@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { specOf } from '@shared/connection-spec';
+import { specOf } from '@shared/contract/connection-spec';
 import type { MembersState } from '@shared/contract/members';
 import { isFailure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';

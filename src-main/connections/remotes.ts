@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { specOf } from '@shared/connection-spec';
+import { specOf } from '@shared/contract/connection-spec';
 import {
   type ConnectionDraft,
   type ConnectionSpec,

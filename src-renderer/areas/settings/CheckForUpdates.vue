@@ -6,7 +6,7 @@ import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { checkForUpdates, updateCheck as check } from './updates';
 
-const root = useTemplateRef('root');
+const root = useTemplateRef<HTMLElement>('root');
 
 // This is the end of a long page, and the palette opens that page at its top.
 watchPostEffect(() => {

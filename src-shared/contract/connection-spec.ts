@@ -1,4 +1,4 @@
-import type { ConnectionSpec, RemoteConnection } from './contract/connections';
+import type { ConnectionSpec, RemoteConnection } from './connections';
 
 type Settings = Pick<RemoteConnection, 'endpoints' | 'tls' | 'user' | 'roundTripMs'> &
   Pick<ConnectionSpec, 'readOnly'>;
