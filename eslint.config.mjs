@@ -95,7 +95,7 @@ export default tseslint.config(
   },
   {
     files: ['src-renderer/**/*.ts', 'src-renderer/**/*.vue'],
-    ignores: ['src-renderer/words/format.ts', 'src-renderer/i18n/list.ts'],
+    ignores: ['src-renderer/words/format.ts', 'src-renderer/i18n/{list,number}.ts'],
     rules: {
       'no-restricted-globals': ['error', { name: 'Intl', message: 'words/format.ts knows the locale.' }],
       'no-restricted-properties': [

@@ -1,7 +1,6 @@
 import {
   compile,
   createCoreContext,
-  number,
   registerMessageCompiler,
   resolveValue,
   translate,
@@ -10,6 +9,7 @@ import type { Leaves } from '@shared/language';
 import { pluralRule } from '@shared/plural';
 import { shown } from '@shared/visible-text';
 import { language, type Texts, texts } from './language';
+import { grouped } from './number';
 
 /** The path of a text, such as `keys.tree.folder`. */
 export type TextKey = Leaves<Texts>;
@@ -53,7 +53,7 @@ export function t(key: TextKey, named?: Named, count?: number): string {
   return String(
     count === undefined
       ? translate(context, key, visible)
-      : translate(context, key, { n: number(context, count), ...visible }, count),
+      : translate(context, key, { n: grouped(count), ...visible }, count),
   );
 }
 

@@ -1,21 +1,15 @@
 import { locale } from '../i18n/language';
+import { grouped, inTenths, numberFormat } from '../i18n/number';
 
 /*
  * How figures look, the same in table, ring and status bar: separators as the window's language writes them, units of
  * the SI, and times of day in 24 hours. Nothing else formats figures; the words around them come from i18n.
  */
 
-/** These are created once: a new formatter per figure took a third of the time to draw a table of members. */
-const figures = new Intl.NumberFormat(locale);
-/** With exactly one digit after the decimal separator. */
-const tenths = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
-/** With at most this many digits after it. */
-const upTo = {
-  1: new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }),
-  2: new Intl.NumberFormat(locale, { maximumFractionDigits: 2 }),
-};
+/** With at most this many digits after the decimal separator. */
+const upTo = { 1: numberFormat({ maximumFractionDigits: 1 }), 2: numberFormat({ maximumFractionDigits: 2 }) };
 
-const short = new Intl.NumberFormat(locale, { notation: 'compact' });
+const short = numberFormat({ notation: 'compact' });
 
 const SI = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
@@ -24,7 +18,7 @@ export function formatBytes(bytes: number): string {
   if (bytes < 10) return `${bytes} B`;
   const power = Math.min(Math.floor(Math.log(bytes) / Math.log(1000)), SI.length - 1);
   const value = Math.floor((bytes / 1000 ** power) * 10 + 0.5) / 10;
-  return `${value < 10 ? tenths.format(value) : roundHalfEven(value)} ${SI[power] ?? ''}`;
+  return `${value < 10 ? inTenths(value) : roundHalfEven(value)} ${SI[power] ?? ''}`;
 }
 
 /** Rounds as Go's `%.0f` does: 20.5 is 20, 21.5 is 22. */
@@ -45,7 +39,7 @@ export function formatQuota(bytes: number): string {
 /** A size beside its quota. From half of it on, both have the same unit: `8.1 MB of 8 MiB` would look too large. */
 export function formatUsed(bytes: number, quota: number): string {
   const unit = unitOfQuota(quota);
-  return unit && bytes >= quota / 2 ? `${tenths.format(bytes / unit.size)} ${unit.name}` : formatBytes(bytes);
+  return unit && bytes >= quota / 2 ? `${inTenths(bytes / unit.size)} ${unit.name}` : formatBytes(bytes);
 }
 
 const BINARY_UNITS = [
@@ -56,12 +50,12 @@ const unitOfQuota = (bytes: number) => BINARY_UNITS.find(({ size }) => bytes >= 
 
 /** `1,204`. Accepts 64-bit figures as decimal strings and keeps them exact. */
 export function formatNumber(value: number | bigint | string): string {
-  return figures.format(typeof value === 'string' ? BigInt(value) : value);
+  return grouped(typeof value === 'string' ? BigInt(value) : value);
 }
 
 /** For where there is little room: exact below 10,000, then `12K` or `1.3M`. */
 export function formatShort(value: bigint): string {
-  return (value < 10_000n ? figures : short).format(value);
+  return (value < 10_000n ? grouped : short)(value);
 }
 
 /** A duration with at most three figures: `0.4 ms`, `12 ms`, `1.34 s`, `2 min 5 s`, `3 h 20 min`. */
@@ -82,7 +76,7 @@ export function formatMicros(micros: number): string {
 
 /** Rounded to `digits` after the decimal separator, without zeros at the end. */
 function figure(value: number, digits: 1 | 2): string {
-  return upTo[digits].format(value);
+  return upTo[digits](value);
 }
 
 /** Local time of day of an ISO time, to the second or to a tenth of it. */
