@@ -17,7 +17,10 @@ export async function openBrowser(address: string, { output, parts }: Invocation
   const browser = (await displayProblem()) === null ? findBrowser() : null;
   // A browser from Snap reads neither the temporary folder nor hidden ones.
   const url = browser && (await addressForBrowser(address, homedir(), parts));
-  if (browser === null || url === null) return output.note(texts.serve.noBrowser);
+  if (browser === null || url === null) {
+    output.note(texts.serve.noBrowser);
+    return;
+  }
   const args = browser.args(url);
   output.note(texts.serve[args.includes('--no-sandbox') ? 'openingAsRoot' : 'opening'](browser.program));
   spawn(browser.program, args, { stdio: 'ignore', detached: true })

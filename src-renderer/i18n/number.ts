@@ -15,7 +15,9 @@ const anyTenths = numberFormat({ minimumFractionDigits: 1, maximumFractionDigits
 /** `1,204`. Whole numbers in English need no formatter, so `quorate status` makes none. */
 export function grouped(value: number | bigint): string {
   const digits = String(value);
-  return locale === 'en-US' && /^\d+$/.test(digits) ? digits.replace(/\B(?=(\d{3})+$)/g, ',') : anyNumber(value);
+  return locale === 'en-US' && /^\d+$/.test(digits)
+    ? digits.replace(/\B(?=(\d{3})+$)/g, ',')
+    : anyNumber(value);
 }
 
 /** With exactly one digit after the decimal separator. */
