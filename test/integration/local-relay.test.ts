@@ -153,7 +153,7 @@ describe('the relay', () => {
     expect(clusterOf(await fixture.open(), id).faults).toEqual([]);
   });
 
-  it('is replaced when it dies, with its faults', async () => {
+  it('is replaced when it dies, with its faults', { tags: ['long'] }, async () => {
     const id = await startedCluster(clusters, plan(2));
     await clusters.disturb(id, { kind: 'cut-off', node: 'n1' });
     const old = relays();
@@ -203,7 +203,7 @@ describe('the relay', () => {
   });
 });
 
-it('nodes that an earlier release left running are adopted, and protected by a restart that keeps their data', async () => {
+it('nodes that an earlier release left running are adopted, and protected by a restart that keeps their data', { tags: ['long'] }, async () => {
   const id = await startedCluster(clusters, plan(2));
   const { folder } = clusterOf(clusters, id);
   await fixture.etcdctl(clusterOf(clusters, id), 'put', 'written', 'before');

@@ -105,8 +105,8 @@ describe('web pages', () => {
 });
 
 describe('the environment of a node', () => {
-  it('is ours without the variables of etcd, which would be flags', () => {
-    const own = { PATH: '/bin', ETCD_NAME: 'x', ETCDCTL_API: '3', ETCDX: 'kept' };
+  it('is ours without the variables of Electron, and of etcd, which would be flags', () => {
+    const own = { PATH: '/bin', ETCD_NAME: 'x', ETCDCTL_API: '3', ELECTRON_RUN_AS_NODE: '1', ETCDX: 'kept' };
     expect(nodeEnvironment(own, '3.6.14', 'x64')).toEqual({ PATH: '/bin', ETCDX: 'kept' });
   });
 

@@ -123,15 +123,15 @@ function compactionArguments(compaction: ClusterTuning['autoCompaction']): strin
 }
 
 /**
- * The environment of a node: ours without etcd's own variables, each of which would act as a flag. etcd 3.4 runs
- * on arm64 only when a variable confirms it.
+ * The environment of a node: ours without Electron's variables and etcd's own, each of which would act as a flag.
+ * etcd 3.4 runs on arm64 only when a variable confirms it.
  */
 export function nodeEnvironment(
   own: NodeJS.ProcessEnv,
   version: string,
   arch: string = process.arch,
 ): NodeJS.ProcessEnv {
-  const clean = Object.fromEntries(Object.entries(own).filter(([name]) => !/^ETCD(CTL)?_/i.test(name)));
+  const clean = Object.fromEntries(Object.entries(own).filter(([name]) => !/^(ETCD(CTL)?|ELECTRON)_/i.test(name)));
   return version.startsWith('3.4.') && arch === 'arm64'
     ? { ...clean, ETCD_UNSUPPORTED_ARCH: 'arm64' }
     : clean;
