@@ -93,6 +93,8 @@ describe('the app', () => {
     const { app: first, view } = await openWithCluster();
     await view.choose('Keep running when Quorate closes');
     await first.page.getByText('Stays running').waitFor();
+    await view.choose('Let other users and containers connect');
+    await first.page.getByText('Open to other users').waitFor();
     const before = nodeProcesses(home);
     await first.close();
     expect(nodeProcesses(home)).toEqual(before);
@@ -101,6 +103,7 @@ describe('the app', () => {
     const again = new ClusterView(app.page);
     await again.untilLed(3);
     expect(nodeProcesses(home)).toEqual(before);
+    await app.page.getByText('Open to other users').waitFor();
     await again.choose('Keep running when Quorate closes');
     await until(
       'it is not kept any more',
