@@ -1,5 +1,5 @@
-import { put, range } from '../../src-main/etcd/calls/kv';
 import { EtcdChannel } from '../../src-main/etcd/client/channel';
+import { KV } from '../../src-main/etcd/gen/kv_pb';
 import { AT_SOCKETS, socketIn } from '../../src-main/local/process/listening';
 import { findPorts } from '../../src-main/local/process/ports';
 import { planCluster } from '../support/etcd/etcd';
@@ -37,11 +37,11 @@ export async function linkClient(relay: TestRelay): Promise<void> {
     node.start();
     await cluster.healthy();
     await relay.open(port, socketIn(node.folder, AT_SOCKETS.client) ?? '', 'client');
-    await compare('put', CALLS, (channel) => put(channel, { key, value: Buffer.alloc(100) }));
-    await compare('get', CALLS, (channel) => range(channel, { key }));
+    await compare('put', CALLS, (channel) => channel.unary(KV.method.put, { key, value: Buffer.alloc(100) }));
+    await compare('get', CALLS, (channel) => channel.unary(KV.method.range, { key }));
     await compare('connect', CONNECTS, ({ endpoint }) => {
       const channel = new EtcdChannel(endpoint);
-      return range(channel, { key }).finally(() => channel.dispose());
+      return channel.unary(KV.method.range, { key }).finally(() => channel.dispose());
     });
     const [pid = 0] = relaysIn(relay.folder);
     print({

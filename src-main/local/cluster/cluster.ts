@@ -107,7 +107,7 @@ export class LocalCluster implements Disposable {
           this.watch.observer.expectChange();
           this.#record = { ...this.#record, faults };
           this.#publish();
-          void this.#saver.keepSaved();
+          return this.#saver.keepSaved();
         },
       },
       { folder, launcher, log },

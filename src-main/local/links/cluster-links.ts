@@ -3,6 +3,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { LastingFault, LinkFault } from '@shared/contract/links';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
+import { waitAtMost } from '../../base/live';
 import { makeNodeFolder } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { chooseListening } from '../process/listening';
@@ -13,12 +14,15 @@ import { rulesOf, withoutNode } from './faults';
 import { nodePlan } from './node-plan';
 import { RelayKeeper, type RelayOptions } from './relay-keeper';
 
+/** How long a change of the faults waits until it is saved for the next engine. Milliseconds. */
+const SAVE_MS = 1000;
+
 /** What it needs of its cluster. */
 interface Linked {
   readonly nodes: readonly LocalNode[];
   readonly record: () => Pick<ClusterRecord, 'isShared' | 'faults'>;
-  /** Shows and saves the faults. */
-  readonly setFaults: (faults: LastingFault[]) => void;
+  /** Shows the faults at once, and resolves when they are saved. Never fails. */
+  readonly setFaults: (faults: LastingFault[]) => Promise<void>;
 }
 
 /** The ports of a cluster's nodes, and the faults on the links between them. The cluster's relay carries out both. */
@@ -61,7 +65,7 @@ export class ClusterLinks implements Disposable {
   /** Resolves when only the nodes that live have their ports. Without any, all faults are over. Never fails. */
   update(): Promise<void> {
     if (this.faults.length > 0 && !this.#cluster.nodes.some(({ lives }) => lives))
-      this.#cluster.setFaults([]);
+      void this.#cluster.setFaults([]);
     return this.#relay.update();
   }
 
@@ -121,10 +125,10 @@ export class ClusterLinks implements Disposable {
     return named;
   }
 
-  #set(faults: LastingFault[]): Promise<void> {
+  async #set(faults: LastingFault[]): Promise<void> {
     // The timeline dates a heal by this call, so it comes before the links change.
-    this.#cluster.setFaults(faults);
-    return this.#relay.update();
+    const saved = this.#cluster.setFaults(faults);
+    await Promise.all([this.#relay.update(), waitAtMost(saved, SAVE_MS)]);
   }
 
   #plan(): RelayPlan {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
@@ -73,11 +74,13 @@ async function closed(clusters: LocalClusters, id: string): Promise<void> {
 const THREE = ['n1', 'n2', 'n3'];
 
 it.each(['split', 'slow down a link', 'throttle a link', 'let a link flap'] as const)(
-  'links are whole again after the app was killed while it was to %s',
+  'a fault lasts until it is healed after the app was killed once it was to %s',
   async (task) => {
-    const { clusters, id } = await killedWhile(task, ({ faults }) => faults.length > 0);
+    const isSaved = ({ folder }: Cluster) => readFileSync(join(folder, 'cluster.json'), 'utf8').includes('"fault"');
+    const { clusters, id } = await killedWhile(task, isSaved);
+    expect(clusterOf(clusters, id).faults).toHaveLength(1);
+    await clusters.heal(id, null);
     await allNodes(clusters, id, 'up');
-    expect(clusterOf(clusters, id).faults).toEqual([]);
     await whole(clusters, id, THREE);
     await closed(clusters, id);
   },
