@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import type { Socket } from 'node:net';
 import { endianness } from 'node:os';
 
@@ -11,6 +11,8 @@ const TRIES = 3;
 
 /** A table of sockets in /proc. Connections that arrive together share a read, which takes a few milliseconds. */
 class SocketTable {
+  /** Each read gives one page. `readFile` would allocate 64 KiB for each. */
+  readonly #page = Buffer.alloc(4096);
   #reading: Promise<unknown> = Promise.resolve();
   #next: Promise<string> | null = null;
 
@@ -20,11 +22,24 @@ class SocketTable {
   read(): Promise<string> {
     this.#next ??= this.#reading.then(() => {
       this.#next = null;
-      const text = readFile(this.file, 'latin1').catch(() => '');
+      const text = this.#readAll().catch(() => '');
       this.#reading = text;
       return text;
     });
     return this.#next;
+  }
+
+  async #readAll(): Promise<string> {
+    const handle = await open(this.file);
+    try {
+      for (let text = ''; ; ) {
+        const { bytesRead } = await handle.read(this.#page);
+        if (bytesRead === 0) return text;
+        text += this.#page.toString('latin1', 0, bytesRead);
+      }
+    } finally {
+      await handle.close();
+    }
   }
 }
 
