@@ -203,29 +203,33 @@ describe('the relay', () => {
   });
 });
 
-it('nodes that an earlier release left running are adopted, and protected by a restart that keeps their data', { tags: ['long'] }, async () => {
-  const id = await startedCluster(clusters, plan(2));
-  const { folder } = clusterOf(clusters, id);
-  await fixture.etcdctl(clusterOf(clusters, id), 'put', 'written', 'before');
-  await clusters.close();
-  const read = recordFormat.parse(readFileSync(join(folder, 'cluster.json'), 'utf8'));
-  if (read.kind !== 'read') throw new Error(read.kind);
-  const pids = startAsBefore(read.content, folder);
+it(
+  'nodes that an earlier release left running are adopted, and protected by a restart that keeps their data',
+  { tags: ['long'] },
+  async () => {
+    const id = await startedCluster(clusters, plan(2));
+    const { folder } = clusterOf(clusters, id);
+    await fixture.etcdctl(clusterOf(clusters, id), 'put', 'written', 'before');
+    await clusters.close();
+    const read = recordFormat.parse(readFileSync(join(folder, 'cluster.json'), 'utf8'));
+    if (read.kind !== 'read') throw new Error(read.kind);
+    const pids = startAsBefore(read.content, folder);
 
-  const next = await fixture.open();
-  await allNodes(next, id, 'up');
-  expect(clusterOf(next, id).nodes.map((node) => [pidOf(node), node.isUnprotected])).toEqual(
-    pids.map((pid) => [pid, true]),
-  );
-  await expect(next.disturb(id, { kind: 'cut-off', node: 'n1' })).rejects.toMatchObject({
-    code: 'NODE_UNPROTECTED',
-  });
-  await next.restartNodes(id, ['n1', 'n2']);
-  await allNodes(next, id, 'up');
-  expect(clusterOf(next, id).nodes.some((node) => node.isUnprotected)).toBe(false);
-  expect(clusterOf(next, id).isShared).toBe(false);
-  expect(await fixture.etcdctl(clusterOf(next, id), 'get', 'written')).toBe('written\nbefore\n');
-});
+    const next = await fixture.open();
+    await allNodes(next, id, 'up');
+    expect(clusterOf(next, id).nodes.map((node) => [pidOf(node), node.isUnprotected])).toEqual(
+      pids.map((pid) => [pid, true]),
+    );
+    await expect(next.disturb(id, { kind: 'cut-off', node: 'n1' })).rejects.toMatchObject({
+      code: 'NODE_UNPROTECTED',
+    });
+    await next.restartNodes(id, ['n1', 'n2']);
+    await allNodes(next, id, 'up');
+    expect(clusterOf(next, id).nodes.some((node) => node.isUnprotected)).toBe(false);
+    expect(clusterOf(next, id).isShared).toBe(false);
+    expect(await fixture.etcdctl(clusterOf(next, id), 'get', 'written')).toBe('written\nbefore\n');
+  },
+);
 
 /** Starts the nodes in both ways of record format 1: n1 at its own peer port, the others at a socket. Returns their PIDs. */
 function startAsBefore(record: ClusterRecord, folder: string): (number | undefined)[] {

@@ -131,7 +131,9 @@ export function nodeEnvironment(
   version: string,
   arch: string = process.arch,
 ): NodeJS.ProcessEnv {
-  const clean = Object.fromEntries(Object.entries(own).filter(([name]) => !/^(ETCD(CTL)?|ELECTRON)_/i.test(name)));
+  const clean = Object.fromEntries(
+    Object.entries(own).filter(([name]) => !/^(ETCD(CTL)?|ELECTRON)_/i.test(name)),
+  );
   return version.startsWith('3.4.') && arch === 'arm64'
     ? { ...clean, ETCD_UNSUPPORTED_ARCH: 'arm64' }
     : clean;

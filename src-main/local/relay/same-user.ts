@@ -32,7 +32,7 @@ class SocketTable {
   async #readAll(): Promise<string> {
     const handle = await open(this.file);
     try {
-      for (let text = ''; ; ) {
+      for (let text = ''; ;) {
         const { bytesRead } = await handle.read(this.#page);
         if (bytesRead === 0) return text;
         text += this.#page.toString('latin1', 0, bytesRead);

@@ -234,7 +234,6 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'keepRunning',
       section: 'keep',
       title: () => t('local.header.keepRunning'),
-      hint: () => t('local.header.keptHint'),
       checked: ({ keepRunning }) => keepRunning,
       disabledReason: ({ id }) => (clusters.busy(`keep ${id}`) ? t('local.header.keeping') : null),
       run: ({ id, keepRunning }) => void clusters.setKeepRunning(id, !keepRunning),

@@ -76,7 +76,8 @@ const THREE = ['n1', 'n2', 'n3'];
 it.each(['split', 'slow down a link', 'throttle a link', 'let a link flap'] as const)(
   'a fault lasts until it is healed after the app was killed once it was to %s',
   async (task) => {
-    const isSaved = ({ folder }: Cluster) => readFileSync(join(folder, 'cluster.json'), 'utf8').includes('"fault"');
+    const isSaved = ({ folder }: Cluster) =>
+      readFileSync(join(folder, 'cluster.json'), 'utf8').includes('"fault"');
     const { clusters, id } = await killedWhile(task, isSaved);
     expect(clusterOf(clusters, id).faults).toHaveLength(1);
     await clusters.heal(id, null);
