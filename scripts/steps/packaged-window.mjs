@@ -1,11 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
+import { setTimeout } from 'node:timers/promises';
 import { chromium } from 'playwright-core';
 import { sandboxSwitches } from '../../src-cli/system/chromium.mjs';
 
 /** Long enough for a first start under a virus scanner. */
 const LIMIT_MS = 60_000;
+const POLL_MS = 100;
 
 /**
  * Starts the app of a package, and takes control of its window. Playwright's own way to start Electron needs `--inspect`,
@@ -22,12 +24,12 @@ export async function openPackagedWindow(executable, env) {
     await ended;
   };
   try {
-    const browser = await chromium.connectOverCDP(await debuggingAddress(app.stderr, ended), {
-      timeout: LIMIT_MS,
-    });
+    const address = await debuggingAddress(app.stderr, ended);
+    await pageLoaded(address);
+    const browser = await chromium.connectOverCDP(address, { timeout: LIMIT_MS });
     const [context] = browser.contexts();
     context.setDefaultTimeout(LIMIT_MS);
-    return { page: context.pages()[0] ?? (await context.waitForEvent('page')), close };
+    return { page: context.pages()[0], close };
   } catch (error) {
     await close();
     throw error;
@@ -48,4 +50,15 @@ function debuggingAddress(stderr, ended) {
     });
     ended.then(() => reject(new Error(`The app ended at once:\n${said}`)), reject);
   });
+}
+
+/** Waits until the page has its title. Playwright would wait forever for a page that loads while it attaches. */
+async function pageLoaded(/** @type {string} */ address) {
+  const list = `http://${new URL(address).host}/json/list`;
+  const signal = AbortSignal.timeout(LIMIT_MS);
+  for (;;) {
+    const pages = await (await fetch(list, { signal })).json();
+    if (pages.some(({ title }) => title.includes('Quorate'))) return;
+    await setTimeout(POLL_MS);
+  }
 }

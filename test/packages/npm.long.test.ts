@@ -55,7 +55,7 @@ describe('the tarball of npm pack', () => {
     const [line] = await once(createInterface(host.stdout), 'line');
     const url = new URL(JSON.parse(line).url);
     url.hostname = '127.0.0.1';
-    expect(await (await fetch(url)).text()).toContain('<title>Quorate</title>');
+    expect(await (await fetch(url)).text()).toContain('Opening Quorate');
   });
 });
 
