@@ -34,7 +34,10 @@ export class RelayChannel {
     socket.on('error', () => undefined).once('close', () => this.#answered(false));
     onReport(socket, (report) => {
       this.#pid = report.pid;
-      if (report.version !== PROTOCOL_VERSION) return this.#kill();
+      if (report.version !== PROTOCOL_VERSION) {
+        this.#kill();
+        return;
+      }
       reported(report);
       if (report.isAnswer) this.#answered(true);
     });
