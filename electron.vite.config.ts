@@ -36,7 +36,6 @@ export default defineConfig({
           cli: resolve('src-cli/main.ts'),
           background: resolve('src-main/background/main.ts'),
         },
-        transform: { inject: { FormData: [resolve('src-main/rpc/no-form-data.ts'), 'FormData'] } },
         external: ['electron', 'bufferutil', 'utf-8-validate', '@lydell/node-pty'],
         output: {
           format: 'cjs',
