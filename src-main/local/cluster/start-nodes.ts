@@ -6,6 +6,7 @@ import { closeLog } from '../node/log-file';
 import type { LocalNode } from '../node/node';
 import { isNew } from '../node/without-data';
 import { erase } from '../data/folders';
+import { socketIn } from '../process/listening';
 import { CERTIFICATE_FOLDER } from '../process/peer-tls';
 import { hasPeerTls, type Listening, type NodeStart, nodeArguments, nodeEnvironment } from '../process/plan';
 import type { ProcessTable } from '../process/process-table';
@@ -74,6 +75,9 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
         const listening = await options.open(node);
         // etcd makes a new certificate only when there is none, and cannot start with one that a kill left half written.
         if (hasPeerTls(listening)) await erase(join(node.dataFolder, CERTIFICATE_FOLDER));
+        // etcd 3.4 does not replace the client socket that a killed process left.
+        const socket = socketIn(node.folder, listening.client);
+        if (socket !== null) await erase(socket);
         ready.push({ node, log: node.prepare(), listening, joins });
       } catch (error) {
         fail(node, error);
