@@ -21,7 +21,7 @@ describe('the steps of npm test', () => {
     );
     expect(namesOf([])).not.toContain('drills');
   });
-  it('are the tests of both hosts and the drills in the long run', () => {
+  it('are the tests of both hosts, the drills and the packages in the long run', () => {
     expect(namesOf(['--long'])).toEqual([
       'build',
       'unit',
@@ -29,6 +29,7 @@ describe('the steps of npm test', () => {
       'e2e-serve',
       'e2e-desktop',
       'drills',
+      'packages',
     ]);
   });
   it('leave out the checkers when test files are named', () => {

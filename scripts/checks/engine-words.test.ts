@@ -13,7 +13,7 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['bytes that are not base64', 'a bug of ours: bugs show their detail as it is'],
   ['the server has no port', 'a bug of ours'],
   ['the secret store did not answer', 'for the engine’s log'],
-  ['playgrounds need a build', 'a bug of ours'],
+  ['no launcher for lookups', 'a bug of ours'],
   ['This transaction could leave', 'a bug of ours'],
   ['no row …', 'a bug of ours'],
   ['… is missing', 'a bug of ours'],

@@ -2,6 +2,7 @@ import type { Cluster } from '@shared/contract/local';
 import { lastCopies } from '@shared/local/losing-data';
 import { isRunning } from '@shared/local/running';
 import type { EngineClient } from '../../src-main/control/client';
+import type { Invocation } from '../frame/action';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
 import { clustersOf, current } from './live';
@@ -17,10 +18,11 @@ export function named<T extends { readonly name: string }>(all: readonly T[], na
   return all.find((each) => each.name.toLowerCase() === name.trim().toLowerCase());
 }
 
-/** The cluster that has all of these endpoints. */
+/** The cluster that has all of these endpoints. A stopped one may have the ports of one that runs. */
 export function clusterAt(all: readonly Cluster[], endpoints: readonly string[]): Cluster | undefined {
   const has = ({ nodes }: Cluster, endpoint: string) => nodes.some(({ clientUrl }) => clientUrl === endpoint);
-  return all.find((cluster) => endpoints.length > 0 && endpoints.every((each) => has(cluster, each)));
+  const found = all.filter((cluster) => endpoints.length > 0 && endpoints.every((each) => has(cluster, each)));
+  return found.find(isRunning) ?? found[0];
 }
 
 /** The cluster for which `quorate env` has set up this shell. */
@@ -29,8 +31,8 @@ export function clusterOfShell(all: readonly Cluster[], env: NodeJS.ProcessEnv):
 }
 
 /**
- * The cluster with that name. Without a name, it is one of those that run, or of all while none runs: the only one, or
- * else the shell's.
+ * The cluster with that name. Without a name, it is the shell's. Otherwise it is the only one that runs, or the only one
+ * of all while none runs.
  */
 export function chooseCluster(
   all: readonly Cluster[],
@@ -45,21 +47,28 @@ export function chooseCluster(
   }
   if (all.length === 0) throw new CommandError('NO_CLUSTER', choose.none, next);
   const candidates = all.some(isRunning) ? all.filter(isRunning) : all;
-  const chosen = candidates.length === 1 ? candidates[0] : clusterOfShell(candidates, env);
+  const chosen = clusterOfShell(all, env) ?? (candidates.length === 1 ? candidates[0] : undefined);
   if (!chosen) throw severalMeant(candidates);
   return chosen;
 }
 
-/** As `chooseCluster`, among the engine's clusters. */
-export async function findCluster(
-  engine: EngineClient,
-  name: string | undefined,
-  signal: AbortSignal,
-): Promise<Cluster> {
-  return chooseCluster((await current(clustersOf(engine), signal)).clusters, name);
+/** The endpoints for which the shell is set up, when they are not those of a local cluster; otherwise null. */
+export function otherEndpoints(all: readonly Cluster[], env: NodeJS.ProcessEnv): string | null {
+  return (!clusterOfShell(all, env) && env['ETCDCTL_ENDPOINTS']) || null;
 }
 
-export function severalMeant(clusters: readonly Cluster[]): CommandError {
+/** As `chooseCluster`, among the engine's clusters. Says which one it is when etcdctl would ask another. */
+export async function findCluster(
+  engine: EngineClient,
+  { options: { name }, output, signal }: Invocation<ClusterOptions>,
+): Promise<Cluster> {
+  const { clusters } = await current(clustersOf(engine), signal);
+  const cluster = chooseCluster(clusters, name);
+  if (name === undefined && otherEndpoints(clusters, process.env)) output.note(choose.notTheShells(cluster.name));
+  return cluster;
+}
+
+function severalMeant(clusters: readonly Cluster[]): CommandError {
   return new CommandError('SEVERAL_CLUSTERS', choose.several(namesOf(clusters)), choose.severalNext);
 }
 

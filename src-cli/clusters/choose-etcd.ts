@@ -8,6 +8,7 @@ import { withHome } from '../../src-main/base/files/typed-path';
 import type { EngineClient } from '../../src-main/control/client';
 import { failureText } from '../../src-renderer/i18n/failure-text';
 import { amountText, leftText, stepText, titleOf } from '../../src-renderer/jobs/words';
+import { failureOf } from '../../src-renderer/rpc/failure';
 import { compareTexts } from '../../src-renderer/words/format';
 import type { Invocation } from '../frame/action';
 import { CommandError } from '../frame/exit';
@@ -28,7 +29,11 @@ function fits(version: string, wanted: string): boolean {
 }
 
 function admit(engine: EngineClient, typed: string) {
-  return engine.toolchain.admit({ path: resolve(withHome(typed)) });
+  const path = resolve(withHome(typed));
+  return engine.toolchain.admit({ path }).catch((error: unknown) => {
+    if (failureOf(error)?.code !== 'NOT_FOUND') throw error;
+    throw new CommandError('ETCD_MISSING', words.noFile(path), words.noFileNext);
+  });
 }
 
 /** Whether the cluster has the etcd that `--etcd` names. */

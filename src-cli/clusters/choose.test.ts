@@ -26,7 +26,8 @@ const inShellOf = ({ nodes }: Cluster) => ({
 describe('the cluster', () => {
   it.each([
     ['the one with the name, in any case', [a, b], 'B', inShellOf(a), b],
-    ['the only one that runs', [stopped, a], undefined, inShellOf(stopped), a],
+    ['the only one that runs', [stopped, a], undefined, {}, a],
+    ['the shell’s, although only another runs', [stopped, a], undefined, inShellOf(stopped), stopped],
     ['the only one', [stopped], undefined, {}, stopped],
     ['the shell’s, when several run', [a, b], undefined, inShellOf(b), b],
   ])('is %s', (_, all, name, env, meant) => {

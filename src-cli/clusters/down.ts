@@ -1,15 +1,8 @@
 import { withEngine } from '../../src-main/control/client';
 import type { Run } from '../frame/action';
-import { FINE } from '../frame/exit';
+import { CommandError, FINE } from '../frame/exit';
 import { texts } from '../texts/index';
-import {
-  chooseCluster,
-  clusterOfShell,
-  type ClusterOptions,
-  namesOf,
-  refuseLastCopies,
-  severalMeant,
-} from './choose-cluster';
+import { chooseCluster, type ClusterOptions, namesOf, otherEndpoints, refuseLastCopies } from './choose-cluster';
 import { clustersOf, current } from './live';
 
 const words = texts.clusters.down;
@@ -24,11 +17,11 @@ export const down: Run<Options> = ({ options, output, signal }) =>
     const { clusters } = await current(clustersOf(engine), signal);
     const cluster = chooseCluster(clusters, options.name);
     const { id, name } = cluster;
+    // The shell's cluster may be one that was just deleted.
+    if (options.delete && options.name === undefined && otherEndpoints(clusters, process.env))
+      throw new CommandError('SEVERAL_CLUSTERS', words.notTheShells(name), words.nameIt(name));
     output.progress(words.stopping(name));
     if (options.delete) {
-      // In a shell that is set up for a stopped cluster, the user may well mean that one.
-      const ofShell = clusterOfShell(clusters, process.env) ?? cluster;
-      if (options.name === undefined && ofShell !== cluster) throw severalMeant([ofShell, cluster]);
       const linked = await engine.local.linkedFolders({ cluster: id });
       await engine.local.remove({ cluster: id, typedName: name });
       for (const { target } of linked) output.note(words.linkKept(target));

@@ -6,7 +6,7 @@ import { t } from '../../src-renderer/i18n/text';
 import type { Run } from '../frame/action';
 import { FINE } from '../frame/exit';
 import { texts } from '../texts/index';
-import { refuseStopped } from './choose-cluster';
+import { clusterOfShell, refuseStopped } from './choose-cluster';
 import { chooseConnection } from './choose-connection';
 import { readFlags } from './connection-flags';
 import type { ConnectionOptions } from './connection-options';
@@ -23,13 +23,10 @@ export const env: Run<Options> = async ({ options, output, signal }) => {
   const { password, variables, etcdctl, notes } = await withEngine(async (engine) => {
     const known = await knownTo(engine, signal);
     // The variables are what this command replaces, so they do not keep a shell from a cluster that has started since.
-    const isLocal = options.endpoints === undefined && known.clusters.some(isRunning);
-    const choice = chooseConnection(
-      known,
-      options,
-      readFlags(options, isLocal ? {} : process.env),
-      process.env,
-    );
+    const running = known.clusters.filter(isRunning);
+    const isLocal = options.endpoints === undefined && running.length > 0;
+    const flags = readFlags(options, isLocal ? {} : process.env);
+    const choice = chooseConnection(known, options, flags, clusterOfShell(running, process.env) ? process.env : {});
     if (choice.cluster) refuseStopped(choice.cluster);
     const connection = await connect(engine, choice, signal);
     const found = await engine.etcdctl.environment({ connection }, { signal });

@@ -82,9 +82,9 @@ function whyNot(verb: Verb, node: ClusterNode): string {
 
 /** Acts, waits for what follows, and prints it. A quorum that the user took away is no finding, but an election that fails is. */
 async function actAndTell(invocation: Invocation<Options>, act: Act): Promise<number> {
-  const { args, options, output, signal } = invocation;
+  const { args, output, signal } = invocation;
   const { done, after, termBefore } = await withEngine(async (engine) => {
-    const found = await findCluster(engine, options.name, signal);
+    const found = await findCluster(engine, invocation);
     const members = membersOf(engine, { kind: 'local', cluster: found.id });
     let report = await current(members, signal);
     // A role may be asked for during an election, or before a new engine has heard the nodes.

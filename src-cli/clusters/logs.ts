@@ -22,6 +22,8 @@ interface NodeRef {
 
 export const logs: Run<Options> = async (invocation) => {
   const { options, output, signal } = invocation;
+  // A pipe or a file gets etcd's own format, which `explain` and other tools read.
+  const isForReading = process.stdout.isTTY && !output.isJson;
   // These outlast an engine: the next one counts its lines anew, so only their times tell which were printed.
   let chosen: NodeRef | undefined;
   let printedUntil: string | null = null;
@@ -41,7 +43,7 @@ export const logs: Run<Options> = async (invocation) => {
             continue;
           skipUntil = null;
           printedUntil = row.at ?? printedUntil;
-          output.line(output.isJson ? asJsonLine(row) : lineOf(row));
+          output.line(isForReading ? lineOf(row) : asJsonLine(row));
         }
       }
     };
@@ -55,9 +57,9 @@ export const logs: Run<Options> = async (invocation) => {
 };
 
 async function findNode(engine: EngineClient, invocation: Invocation<Options>): Promise<NodeRef> {
-  const { args, options, output, signal } = invocation;
+  const { args, output, signal } = invocation;
   const [target = 'leader'] = args;
-  const cluster = await findCluster(engine, options.name, signal);
+  const cluster = await findCluster(engine, invocation);
   const report = await current(membersOf(engine, { kind: 'local', cluster: cluster.id }), signal);
   const { name } = chooseNode(cluster, report, target);
   if (isRole(target) && !output.isJson) output.note(texts.clusters.logs.of(name));

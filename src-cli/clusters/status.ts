@@ -56,9 +56,10 @@ async function refuseUnusable({ health, rows }: MembersReport): Promise<void> {
   const refusal = failures.find(({ code }) => needsSignIn(code) || isMisconfigured(code));
   if (!refusal) return;
   const { what, next } = (await import('../../src-renderer/i18n/failure-text')).failureText(refusal);
+  const { signIn, trust } = texts.clusters.connection;
   throw new CommandError(
     refusal.code,
     what,
-    needsSignIn(refusal.code) ? texts.clusters.connection.signIn : next,
+    needsSignIn(refusal.code) ? signIn : refusal.code === 'CERTIFICATE_UNTRUSTED' ? trust : next,
   );
 }

@@ -51,6 +51,7 @@ export async function drill({
   await running.ended;
   const { phase, cluster } = running.state.value;
   if (phase.kind === 'failed') output.problem(whyStopped(phase.failure));
+  else if (phase.kind !== 'ended') output.problem({ code: 'CANCELLED', message: say.interrupted, next: '' });
   const report = running.report(output.isJson ? 'json' : 'md');
   if (report && output.isJson) output.json(JSON.parse(report));
   else if (report) output.line(report.trimEnd());

@@ -55,6 +55,7 @@ export const clusters = {
     noConnectionNext: 'Save a connection in the window, or give --endpoints.',
     choices: (names: readonly string[]) => `Choose one of these: ${list(names)}.`,
     several: (names: readonly string[]) => `Several clusters could be meant: ${list(names)}.`,
+    notTheShells: (name: string) => `Using the local cluster “${name}”, not that of ETCDCTL_ENDPOINTS.`,
     severalNext: 'Name one with --name.',
     notRunning: (name: string) => `The cluster “${name}” is not running.`,
     startIt: (name: string) => `Start it with “quorate up --name ${typed(name)}”.`,
@@ -79,6 +80,7 @@ export const clusters = {
     noTerminal: (user: string) => `The password of “${user}” is needed, and there is no terminal to ask on.`,
     noPassword: (user: string) => `The password of “${user}” is needed.`,
     noPasswordNext: 'Give it with --password, or in ETCDCTL_PASSWORD.',
+    trust: 'Give the CA that signed it with --cacert.',
     signIn: 'Give the right user with --user, and the command asks for the password.',
   },
 
@@ -99,6 +101,8 @@ export const clusters = {
       `No etcd ${minor} is installed, and Quorate does not know its latest release.`,
     noReleaseNext: (offered: readonly string[]) =>
       `Give a whole version, such as ${offered.join(' or ')}, or the path of an etcd.`,
+    noFile: (path: string) => `There is no etcd at ${path}.`,
+    noFileNext: 'Give a version, or the path of an etcd or its folder.',
     orPath: 'To use an etcd that you have, give its path with --etcd.',
     downloading: (version: string, host: string) => `Downloading etcd ${version} from ${host}.`,
     cancelled: 'The download was cancelled in the window.',
@@ -108,6 +112,8 @@ export const clusters = {
     stopping: (name: string) => `Stopping ${name}…`,
     stopped: (name: string) => `Stopped ${name}. Its data is kept.`,
     deleted: (name: string) => `Deleted ${name} with its data.`,
+    notTheShells: (name: string) => `ETCDCTL_ENDPOINTS names another cluster than “${name}”.`,
+    nameIt: (name: string) => `To delete it, add “--name ${typed(name)}”.`,
     linkKept: (target: string) => `${target} was only linked, and is still there.`,
   },
 

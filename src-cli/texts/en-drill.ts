@@ -20,6 +20,7 @@ export const drill = {
     `There is no ${`etcd ${wanted}`.trim()} (found: ${found.join(', ') || 'none'}).`,
   getEtcd: 'Put one on PATH, or install one in Quorate’s settings.',
   starting: 'Starting the drill’s cluster…',
+  interrupted: 'The drill was interrupted.',
   stopped: (reason: string) => `The drill stopped. ${reason}`,
   bug: 'Quorate met an error that it did not expect.',
   seeWindow,

@@ -86,9 +86,11 @@ it('among several clusters, a name or the shell says which one is meant', async 
   );
   const said = await sh(`eval "$(quorate env --name b)"
     quorate status; quorate status --name a; quorate down
+    quorate kill leader 2>&1 || true
+    quorate down --delete
     quorate down --delete 2>&1 || true
     eval "$(quorate env)"; quorate status --json`);
-  expect(said).toMatch(/^b: [^]*^a: [^]*^Stopped b[^]*^Several clusters[^]*"name":"a"/m);
+  expect(said).toMatch(/^b: [^]*^a: [^]*^Stopped b[^]*“b” is not running[^]*^Deleted b[^]*another cluster than “a”[^]*"name":"a"/m);
 }, 120_000);
 
 it('down keeps a node that runs on deleted files, unless it is forced', async () => {
@@ -150,9 +152,11 @@ it('logs prints a stopped node, and follows a running one into the engine of a w
     `${before.slice(-2).join('\n')}\n`,
   );
 
+  expect((await quorate('logs', 'n1')).stdout.trimEnd().split('\n')).toEqual(before);
+
   await quorate('up');
   const { child, said, ended } = startCli(['logs', '--follow'], { env });
-  const wins = () => said.stdout.match(/^[\d:.]+ +INFO +\w+ became leader/gm)?.length;
+  const wins = () => said.stdout.match(/"msg":"\w+ became leader/g)?.length;
   await until('both runs are printed', () => wins() === 2);
   const window = await startServer(home.env(), []);
   home.closeAtEnd({ close: () => (window.child.kill(), window.ended) });

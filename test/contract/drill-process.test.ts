@@ -140,5 +140,6 @@ describe('a drill without a window', { timeout: 120_000 }, () => {
     await until('the leader is paused', () => said.stderr.includes('2/3'), { deadlineMs: 60_000 });
     child.kill('SIGINT');
     expect((await ended).code).toBe(2);
+    expect(said.stderr).toContain('The drill was interrupted.');
   });
 });

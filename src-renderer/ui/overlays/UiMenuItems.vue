@@ -28,7 +28,7 @@ const entries = computed<readonly MenuItem[]>((before = []) => inPlace(before, i
       :text-value="item.label"
       @select="emit('choose', item.run)"
     >
-      <span class="flex size-4 items-center justify-center">
+      <span class="flex size-4 shrink-0 items-center justify-center">
         <DropdownMenuItemIndicator><Check class="size-3.5" aria-hidden="true" /></DropdownMenuItemIndicator>
       </span>
       <UiColourMark v-if="item.colour" :colour="item.colour" />
