@@ -1,6 +1,12 @@
 import access from './failures-of-access';
+import changes from './failures-of-changes';
 import files from './failures-of-files';
+import formats from './failures-of-formats';
+import history from './failures-of-history';
+import keys from './failures-of-keys';
 import members from './failures-of-members';
+import sources from './failures-of-sources';
+import txn from './failures-of-txn';
 
 /**
  * One entry for each code of the contract: `what` says what happened, `next` what to do about it; where data of the
@@ -140,6 +146,12 @@ export default {
   },
   ...members,
   ...files,
+  ...changes,
+  ...sources,
+  ...formats,
+  ...history,
+  ...txn,
+  ...keys,
   ENDPOINT_UNREACHABLE: {
     what: '{endpoint} cannot be reached: {reason}.',
     notRunning: '{endpoint} is not running.',

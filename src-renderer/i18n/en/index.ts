@@ -1,9 +1,11 @@
 import actions from './actions';
+import changes from './changes';
 import connections from './connections';
 import contents from './keys/contents';
 import drills from './drills';
 import etcdctl from './etcdctl';
 import failures from './failures';
+import history from './history';
 import jobs from './jobs';
 import keys from './keys';
 import leases from './leases';
@@ -16,11 +18,14 @@ import reasons from './reasons';
 import search from './keys/search';
 import schemas from './keys/schemas';
 import secrets from './secrets';
+import selection from './selection';
 import settings from './settings';
 import shell from './shell';
 import subtree from './keys/subtree';
 import terminal from './terminal';
 import toolchain from './toolchain';
+import transfer from './transfer';
+import txn from './txn';
 import ui from './ui';
 import values from './keys/values';
 import watch from './watch';
@@ -51,6 +56,11 @@ export const texts = {
   secrets,
   schemas,
   subtree,
+  changes,
+  history,
+  selection,
+  transfer,
+  txn,
   terminal,
   watch,
   leases,

@@ -1,3 +1,6 @@
+import history from './jobs-of-history';
+import sources from './jobs-of-sources';
+
 /** Work that takes a while and can be cancelled. */
 export default {
   title: 'Jobs',
@@ -44,6 +47,8 @@ export default {
   },
   /** For each kind of job: its title in each state, and its steps. */
   kind: {
+    ...history,
+    ...sources,
     installEtcd: {
       running: 'Installing etcd {version}',
       done: 'etcd {version} is ready',

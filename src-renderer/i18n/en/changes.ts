@@ -1,0 +1,2 @@
+/** The review of a change, undo, and comparing. */
+export default {};

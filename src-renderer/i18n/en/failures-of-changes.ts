@@ -1,0 +1,2 @@
+/** Failures of planning, applying and undoing a change. */
+export default {};

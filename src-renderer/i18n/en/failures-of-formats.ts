@@ -1,0 +1,2 @@
+/** Failures of the formats of other tools. */
+export default {};

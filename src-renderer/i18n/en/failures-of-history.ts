@@ -1,0 +1,2 @@
+/** Failures of reading past revisions. */
+export default {};

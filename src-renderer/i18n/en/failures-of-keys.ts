@@ -1,0 +1,2 @@
+/** Failures of editing keys. */
+export default {};

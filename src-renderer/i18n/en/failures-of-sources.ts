@@ -1,0 +1,2 @@
+/** Failures of reading and writing keys in files. */
+export default {};

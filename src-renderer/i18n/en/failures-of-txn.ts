@@ -1,0 +1,2 @@
+/** Failures of transactions. */
+export default {};

@@ -1,0 +1,2 @@
+/** A key’s history, deleted keys, and the view at a revision. */
+export default {};

@@ -1,0 +1,2 @@
+/** The kinds of job that write keys to files. */
+export default {};

@@ -1,0 +1,2 @@
+/** Many keys at once: the selection, its bar, and moving keys. */
+export default {};

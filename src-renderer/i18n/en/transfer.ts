@@ -1,0 +1,2 @@
+/** The Export and Import dialogs. */
+export default {};

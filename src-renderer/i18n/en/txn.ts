@@ -1,0 +1,2 @@
+/** The transaction builder. */
+export default {};
