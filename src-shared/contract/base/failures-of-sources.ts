@@ -1,0 +1,13 @@
+import * as v from 'valibot';
+import { damageReasons, unfitReasons } from './key-file-reasons';
+
+/** The failures of files of keys. Lines count from 1, and keys are escaped, as shown. See `failures.ts`. */
+export const sourceFailures = {
+  KEY_FILE_DAMAGED: v.object({ name: v.string(), line: v.number(), reason: v.picklist(damageReasons) }),
+  /** Two entries give the same key. */
+  KEY_FILE_DUPLICATE: v.object({ name: v.string(), key: v.string(), line: v.number(), other: v.number() }),
+  /** The file was exported without its secrets, so an import would overwrite them with masks. */
+  KEY_FILE_MASKED: v.object({ name: v.string(), key: v.string() }),
+  /** The chosen format cannot hold this key or its value. */
+  FORMAT_CANNOT_HOLD: v.object({ key: v.string(), reason: v.picklist(unfitReasons) }),
+} as const;
