@@ -8,6 +8,7 @@ import { t, type TextsIn } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import UiResizeHandle from '../../ui/UiResizeHandle.vue';
+import ImportDrop from './files/ImportDrop.vue';
 import FolderPane from './folder/FolderPane.vue';
 import FolderTable from './folder/FolderTable.vue';
 import KeyDialogs from './KeyDialogs.vue';
@@ -21,8 +22,9 @@ import SearchPane from './search/SearchPane.vue';
 import { kindOfKey } from './view/paths';
 import { useSearches } from './search/queries/search';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
-import { type KeySubject, useKeyActions } from './actions/key-actions';
+import { useKeyActions } from './actions/key-actions';
 import { DEFAULT_WIDTH, useTreeWidth } from './tree/tree-width';
+import { ALL_KEYS, type KeySubject } from './view/subject';
 import type { KeysView, Selection } from './view/view';
 
 /** The tree of keys, and beside it the open key or folder. Remounted for each connection. */
@@ -132,8 +134,7 @@ registerCommands(() => {
       id: 'keys.schemas',
       group,
       title: t('schemas.open'),
-      run: () =>
-        void actions.run('schemas', open ?? { kind: 'folder', path: new Uint8Array(0), exists: false }),
+      run: () => void actions.run('schemas', open ?? ALL_KEYS),
     },
     { id: 'keys.reload', group, title: title('reload'), run: () => void panel.value?.reload() },
     {
@@ -143,13 +144,15 @@ registerCommands(() => {
       enabled: isOpen,
       run: () => panel.value?.revealOpen(),
     },
+    // What is open takes the place of all keys, where the action applies to it.
+    ...actions.ofAll.commands(group, ALL_KEYS),
     ...actions.commands(group, open).filter(({ id }) => id !== 'keys.new'),
   ];
 });
 </script>
 
 <template>
-  <div class="flex h-full min-w-0">
+  <ImportDrop class="flex h-full min-w-0">
     <div id="keys-tree" class="shrink-0 border-r border-line" :style="{ width: `${width}px` }">
       <KeyTreePanel
         ref="panel"
@@ -230,5 +233,5 @@ registerCommands(() => {
     </div>
     <GoToKey :connection="connection" :selection="selection" @open="(path) => goTo({ kind: 'key', path })" />
     <KeyDialogs :connection="connection" :view="view" @created="onCreated" @removed="onRemoved" />
-  </div>
+  </ImportDrop>
 </template>

@@ -33,6 +33,14 @@ function opened(now: boolean): void {
 </script>
 
 <template>
+  <component
+    :is="asking.dialog"
+    v-if="asking?.about === 'dialog'"
+    v-bind="asking.props"
+    open
+    :connection="connection"
+    @update:open="opened"
+  />
   <CreateKey
     :open="asking?.about === 'create'"
     :connection="connection"

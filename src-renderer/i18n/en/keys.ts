@@ -107,6 +107,7 @@ export default {
   empty: {
     noCluster: 'No cluster, no keys',
     noClusterText: 'Create a cluster or connect to one to see its keys here, live.',
+    import: 'Import a file…',
     noKeys: 'No keys yet',
     noKeysText: 'Keys appear here as soon as they are written, from here or anywhere else.',
     first: 'Create your first key',

@@ -15,28 +15,25 @@ import {
   Trash2,
 } from '@lucide/vue';
 import { keyForm } from '@shared/contract/etcdctl';
-import type { KeyValue, TreeRow } from '@shared/contract/keys';
+import type { KeyValue } from '@shared/contract/keys';
 import { t } from '../../../i18n/text';
-import type { Action } from '../../../actions/action';
 import { type Actions, useActions } from '../../../actions/use-actions';
 import { isSameConnection } from '../../../connection/choice';
 import { openPlace } from '../../../navigation/open-place';
 import { engine } from '../../../rpc/engine';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
+import type { MenuItem } from '../../../ui/overlays/menu';
+import { useCompareActions } from '../compare/compare-actions';
+import { useFileActions } from '../files/file-actions';
+import { useHistoryActions } from '../history/history-actions';
+import { useTxnActions } from '../txn/txn-actions';
 import { useFindActions } from '../search/queries/bookmarks';
 import { copyKey, copyPrefix } from './copy';
 import { copyKeyAs } from './copy-as';
 import { prefixOf, tooLong } from '../view/paths';
 import { type Question, useKeys } from '../view/store';
-
-/** A key, a folder, or a path that is both. */
-export interface KeySubject {
-  readonly kind: TreeRow['kind'];
-  readonly path: Uint8Array;
-  /** Whether the key exists now; says nothing about a folder. */
-  readonly exists: boolean;
-}
+import { isFolder, isKey, type KeyAction, type KeySubject, SECTIONS } from '../view/subject';
 
 /** Actions that only some places offer for a path: the tree expands folders, an open key can be reloaded. */
 export interface KeyAbilities {
@@ -47,18 +44,23 @@ export interface KeyAbilities {
   readonly reload?: (subject: KeySubject) => void;
 }
 
+interface KeyActions extends Actions<KeySubject> {
+  /** The menu without the actions that the place has buttons for. */
+  readonly menuWithout: (subject: KeySubject, shown: readonly string[]) => readonly MenuItem[];
+  /** The actions on all keys. */
+  readonly ofAll: Actions<KeySubject>;
+}
+
 /** The actions on a key or a folder, wherever it is shown. */
-export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject> {
+export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
   const keys = useKeys();
   const delimiters = () => keys.view?.delimiters.value ?? [];
-  const isKey = ({ kind }: KeySubject) => kind !== 'folder';
-  const isFolder = ({ kind }: KeySubject) => kind !== 'key';
 
   /** An action that exists only where its ability is available. */
   const where = (
     run: ((subject: KeySubject) => void) | undefined,
-    action: Omit<Action<KeySubject>, 'run'>,
-  ): readonly Action<KeySubject>[] => (run ? [{ ...action, run }] : []);
+    action: Omit<KeyAction, 'run'>,
+  ): readonly KeyAction[] => (run ? [{ ...action, run }] : []);
 
   /** Starts a watch and shows it. */
   async function watch(subject: KeySubject): Promise<void> {
@@ -87,7 +89,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
     }
   }
 
-  const all: readonly Action<KeySubject>[] = [
+  const all: readonly KeyAction[] = [
     ...where(abilities.edit, {
       id: 'edit',
       section: 'open',
@@ -186,7 +188,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       applies: isKey,
       run: ({ path }) => void copyKey(path),
     },
-    ...keyForm.options.map((form): Action<KeySubject> => ({
+    ...keyForm.options.map((form): KeyAction => ({
       id: form,
       section: 'copy',
       title: () => t('contents.copyAs.action', { form: t(`contents.copyAs.form.${form}`) }),
@@ -205,6 +207,10 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       applies: ({ kind }) => kind === 'folder',
       run: ({ path }) => void copyPrefix(path),
     },
+    ...useHistoryActions(),
+    ...useFileActions(),
+    ...useCompareActions(),
+    ...useTxnActions(),
     ...useFindActions(),
     ...where(abilities.reveal, {
       id: 'reveal',
@@ -257,10 +263,26 @@ export function useKeyActions(abilities: KeyAbilities = {}): Actions<KeySubject>
       run: ({ path }) => (keys.asking = { about: 'removeFolder', prefix: path }),
     },
   ];
-  const guarded = all.map((action) => ({
+  const ordered = SECTIONS.flatMap((name) => all.filter(({ section }) => section === name));
+  const guarded = ordered.map((action) => ({
     ...action,
     disabledReason: (subject: KeySubject) =>
       (subject.exists ? tooLong(subject.path)?.title : null) ?? action.disabledReason?.(subject) ?? null,
   }));
-  return useActions('keys', guarded);
+  const actions = useActions('keys', guarded);
+  const ids = all.map(({ id }) => id);
+  return {
+    ...actions,
+    menuWithout: (subject, shown) =>
+      actions.menu(
+        subject,
+        ids.filter((id) => !shown.includes(id)),
+      ),
+    ofAll: useActions(
+      'keys',
+      ordered.flatMap(({ forAll, ...action }) =>
+        forAll === undefined ? [] : [{ ...action, title: () => forAll, command: forAll }],
+      ),
+    ),
+  };
 }

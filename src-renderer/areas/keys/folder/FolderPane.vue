@@ -13,7 +13,8 @@ import { copyPrefix } from '../actions/copy';
 import FolderTable from './FolderTable.vue';
 import LeasedCount from './LeasedCount.vue';
 import { useFolderCount } from './folder-count';
-import { type KeySubject, useKeyActions } from '../actions/key-actions';
+import { useKeyActions } from '../actions/key-actions';
+import type { KeySubject } from '../view/subject';
 
 /** A folder: its prefix, how many keys start with it, and the actions on all of them. */
 const {
@@ -85,7 +86,9 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
         <UiMenu
           size="sm"
           :label="t('contents.folderTools')"
-          :items="actions.menu(folder, ['subtree', 'schemas', 'findInFolder', 'bookmark'])"
+          :items="
+            actions.menuWithout(folder, ['new', 'watch', 'duplicateFolder', 'copyPrefix', 'removeFolder'])
+          "
         />
       </div>
     </div>

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { keyForm } from '@shared/contract/etcdctl';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
@@ -15,20 +14,7 @@ const actions = useKeyActions({ reload: () => emit('reload') });
 
 const items = computed(() => {
   const kind = kindOfKey(path, keys.view?.delimiters.value ?? []);
-  return actions.menu({ kind, path, exists }, [
-    'new',
-    'duplicate',
-    'duplicateFolder',
-    'copyTo',
-    'lease',
-    'subtree',
-    'schemas',
-    'bookmark',
-    ...keyForm.options,
-    'reload',
-    'remove',
-    'removeFolder',
-  ]);
+  return actions.menuWithout({ kind, path, exists }, ['watch', 'copyKey']);
 });
 </script>
 

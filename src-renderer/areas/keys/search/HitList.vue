@@ -6,7 +6,8 @@ import { useColumns } from '../../../lists/columns';
 import ListView from '../../../lists/ListView.vue';
 import { engine } from '../../../rpc/engine';
 import { useList } from '../../../rpc/list';
-import { type KeySubject, useKeyActions } from '../actions/key-actions';
+import { useKeyActions } from '../actions/key-actions';
+import type { KeySubject } from '../view/subject';
 import { drawnPartsOf, hitCell, type HitColumn, hitColumns } from './words';
 
 /** The hits of a search, with their matches marked. */

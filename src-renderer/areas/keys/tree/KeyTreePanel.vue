@@ -17,6 +17,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
 import { engine } from '../../../rpc/engine';
+import { useKeyActions } from '../actions/key-actions';
 import KeyTree from './KeyTree.vue';
 import { useTree } from './tree';
 import SampleKeys from '../sample/SampleKeys.vue';
@@ -24,6 +25,7 @@ import { keyspacesRefusal, useSampleKeys } from '../sample/sample-keys';
 import UnsavedEdits from '../unsaved/UnsavedEdits.vue';
 import TreeFooter from './TreeFooter.vue';
 import TreeToolbar from './TreeToolbar.vue';
+import { ALL_KEYS } from '../view/subject';
 import type { KeysView } from '../view/view';
 
 /** All keys of the connection: the tree with its toolbar and its status. The slot stands below the tree. */
@@ -40,6 +42,7 @@ const emit = defineEmits<{
   create: [];
 }>();
 const tree = useTree();
+const { ofAll } = useKeyActions();
 const {
   state: status,
   stale,
@@ -170,6 +173,7 @@ defineExpose({
       :create-refusal="createRefusal"
       :can-sample="canSample"
       :keyspaces-refusal="createRefusal ?? keyspacesRefusal(connection)"
+      :of-all="ofAll.menu(ALL_KEYS)"
       @sample="putSample"
       @keyspaces="sample.putKeyspaces"
       @create="emit('create')"
@@ -203,6 +207,9 @@ defineExpose({
           }}</UiButton>
           <UiButton :disabled="createRefusal !== null" :busy="sample.busy.value" @click="putSample">{{
             t('keys.empty.sample')
+          }}</UiButton>
+          <UiButton :disabled="createRefusal !== null" @click="ofAll.run('import', ALL_KEYS)">{{
+            t('keys.empty.import')
           }}</UiButton>
         </template>
       </UiEmpty>

@@ -32,6 +32,7 @@ const {
   createRefusal,
   canSample,
   keyspacesRefusal = null,
+  ofAll = [],
 } = defineProps<{
   view: KeysView;
   summary: TreeSummary | null;
@@ -44,6 +45,8 @@ const {
   canSample: boolean;
   /** Why the sample keyspaces cannot be put now. */
   keyspacesRefusal?: string | null;
+  /** The actions on all keys. */
+  ofAll?: readonly MenuItem[];
 }>();
 const emit = defineEmits<{
   create: [];
@@ -104,6 +107,8 @@ const items = computed<readonly MenuItem[]>(() => [
     disabled: view.delimiter.value === '',
     run: () => emit('collapseAll'),
   },
+  { kind: 'separator' },
+  ...ofAll,
   { kind: 'separator' },
   {
     kind: 'item',

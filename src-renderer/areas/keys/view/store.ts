@@ -2,7 +2,7 @@ import { bytesEqual, fromText, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { defineStore } from 'pinia';
-import { computed, shallowRef, watch } from 'vue';
+import { type Component, computed, shallowRef, watch } from 'vue';
 import { isSameConnection } from '../../../connection/choice';
 import { useConnection } from '../../../connection/current';
 import { providePlaceParts } from '../../../navigation/place-parts';
@@ -13,6 +13,7 @@ import { createView, type KeysView } from './view';
 
 /** A dialog of the area, and what it is about. */
 export type Question =
+  | { readonly about: 'dialog'; readonly dialog: Component; readonly props: object }
   | {
       readonly about: 'create';
       readonly prefix: Uint8Array;
@@ -74,6 +75,10 @@ export const useKeys = defineStore('keys', () => {
   const asking = shallowRef<Question | null>(null);
   // A question is about a key of the connection that was shown when it was asked.
   watch(id, () => (asking.value = null), { flush: 'sync' });
+  /** Shows a dialog until it closes itself. Besides `props`, it gets `v-model:open` and the `connection`. */
+  function openDialog(dialog: Component, props: object = {}): void {
+    asking.value = { about: 'dialog', dialog, props };
+  }
   /** Opens a folder as YAML, and shows its connection. */
   function openSubtree(on: ConnectionRef, prefix: Uint8Array): void {
     if (!isSameConnection(on, connection.value)) current.select(on);
@@ -108,5 +113,5 @@ export const useKeys = defineStore('keys', () => {
   const created = useCreateForms();
   askBeforeLeaving(() => drafts.value.length > 0 || created.some(hasInput));
 
-  return { connection, id, view, ...edits, drafts, unopened, openKey, openSubtree, asking };
+  return { connection, id, view, ...edits, drafts, unopened, openKey, openDialog, openSubtree, asking };
 });

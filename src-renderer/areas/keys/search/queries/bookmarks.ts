@@ -1,10 +1,9 @@
 import { Star, TextSearch } from '@lucide/vue';
 import { toText } from '@shared/bytes';
-import type { TreeRow } from '@shared/contract/keys';
 import type { Bookmark } from '@shared/contract/search';
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import type { Action } from '../../../../actions/action';
+import type { KeyAction, KeySubject } from '../../view/subject';
 import { useConnection } from '../../../../connection/current';
 import { t } from '../../../../i18n/text';
 import { engine } from '../../../../rpc/engine';
@@ -30,12 +29,10 @@ export const useBookmarks = defineStore('keys.bookmarks', () => {
   return { all, problem: computed(() => state.value?.problem ?? null), has, toggle };
 });
 
-type Subject = Pick<TreeRow, 'kind' | 'path'>;
-
 /** The actions that bookmark a key or a folder, and search in a folder. */
-export function useFindActions(): readonly Action<Subject>[] {
+export function useFindActions(): readonly KeyAction[] {
   const [current, bookmarks, searches] = [useConnection(), useBookmarks(), useSearches()];
-  const markOf = ({ kind, path }: Subject): Bookmark => ({
+  const markOf = ({ kind, path }: KeySubject): Bookmark => ({
     kind: kind === 'folder' ? kind : 'key',
     name: toText(path),
   });

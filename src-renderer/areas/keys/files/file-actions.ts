@@ -1,0 +1,6 @@
+import type { KeyAction } from '../view/subject';
+
+/** Export and import. */
+export function useFileActions(): readonly KeyAction[] {
+  return [];
+}
