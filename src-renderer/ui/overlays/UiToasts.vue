@@ -13,7 +13,7 @@ import {
 import { t } from '../../i18n/text';
 import { buttonClass } from '../buttons/button-style';
 import { copyText } from '../clipboard';
-import { dismissToast, toasts } from './toast';
+import { dismissToast, type Toast, toasts } from './toast';
 import UiButton from '../buttons/UiButton.vue';
 const looks = {
   info: { icon: Info, ink: 'text-accent' },
@@ -23,6 +23,12 @@ const looks = {
 } as const;
 /** Errors stay longer, because they must be read. Milliseconds. */
 const durations = { info: 4000, ok: 3000, warn: 8000, danger: 12000 } as const;
+/** Long enough to notice a mistake and reach the button. Milliseconds. */
+const WITH_ACTION_MS = 8000;
+
+function durationOf({ stays, action, tone }: Toast): number {
+  return stays ? Infinity : Math.max(durations[tone], action ? WITH_ACTION_MS : 0);
+}
 </script>
 
 <template>
@@ -30,7 +36,7 @@ const durations = { info: 4000, ok: 3000, warn: 8000, danger: 12000 } as const;
     <ToastRoot
       v-for="toast in toasts"
       :key="toast.id"
-      :duration="toast.stays ? Infinity : durations[toast.tone]"
+      :duration="durationOf(toast)"
       :type="toast.tone === 'danger' || toast.tone === 'warn' ? 'foreground' : 'background'"
       class="flex w-[340px] animate-[slide-in_140ms] gap-2.5 rounded-lg border border-line-strong bg-raised py-2.5 pr-2 pl-3 shadow-lift"
       @update:open="(open) => open || dismissToast(toast.id)"
@@ -57,6 +63,11 @@ const durations = { info: 4000, ok: 3000, warn: 8000, danger: 12000 } as const;
           </UiButton>
         </ToastAction>
       </div>
+      <ToastAction v-if="toast.action" as-child :alt-text="toast.action.label">
+        <UiButton class="pointer-events-auto" size="sm" @click="toast.action.run">
+          {{ toast.action.label }}
+        </UiButton>
+      </ToastAction>
       <ToastClose
         class="pointer-events-auto"
         :class="buttonClass('ghost', 'sm', 'icon')"

@@ -8,6 +8,8 @@ export interface Toast {
   readonly details?: string | undefined;
   /** Whether it stays until it is closed, so that a user who is away does not miss it. */
   readonly stays?: boolean;
+  /** A button, such as Undo. Pressing it closes the toast. */
+  readonly action?: { readonly label: string; readonly run: () => void } | undefined;
 }
 
 const MAX_TOASTS = 4;
