@@ -124,6 +124,11 @@ export class TreeView implements ListSource<TreeRow> {
     this.#slices.start();
   }
 
+  /** The keys that it shows: with a filter, only the matches. */
+  get keys(): LiveKeys {
+    return this.#keys;
+  }
+
   get length(): number {
     return this.#current().length;
   }
