@@ -5,7 +5,7 @@
 
 /** The engine's areas: what a user would call a capability. */
 const AREAS =
-  'app|settings|toolchain|local|connections|members|logs|raft|keys|values|watch|leases|etcdctl|terminal|workload|timeline|patterns|drills|jobs';
+  'app|settings|toolchain|local|connections|members|logs|raft|keys|sources|changes|history|txn|values|watch|leases|etcdctl|terminal|workload|timeline|patterns|drills|jobs';
 const HOSTS = 'desktop|serve|background';
 /** What the hosts share: their start, and the control socket. */
 const HOSTING = 'hosting|control';
@@ -14,7 +14,7 @@ const WITH_ENGINE = 'serve|drill|explain';
 
 /** The window's shared layer: the folders that several areas use. */
 const SHARED_LAYER =
-  'ui|rpc|i18n|words|values|actions|connection|members|navigation|settings|toolchain|jobs|lists|app';
+  'ui|rpc|i18n|words|values|actions|connection|members|navigation|settings|toolchain|jobs|changes|lists|app';
 
 /** A package of node_modules, by name. */
 const npm = (names) => `(^|/)node_modules/(${names})(/|$)`;

@@ -1,5 +1,8 @@
 import type { AreaName } from '@shared/contract/contract';
 import { appArea } from './app/area';
+import { changesArea } from './changes/area';
+import { historyArea } from './history/area';
+import { txnArea } from './txn/area';
 import { connectionsArea } from './connections/area';
 import { drillsArea } from './drills/area';
 import { etcdctlArea } from './etcdctl/area';
@@ -31,6 +34,9 @@ const areas = {
   members: membersArea,
   logs: logsArea,
   keys: keysArea,
+  changes: changesArea,
+  history: historyArea,
+  txn: txnArea,
   values: valuesArea,
   watch: watchArea,
   leases: leasesArea,

@@ -153,7 +153,7 @@ export class Jobs implements Disposable {
       this.#jobs.flatMap((job) => {
         const state: Job = job.state.value;
         if (this.#interrupted.includes(job) && state.status.state !== 'done') return asCutShort(state);
-        const wasLeftHalfDone = LEAVES_CHANGES[state.kind] && state.status.state === 'failed';
+        const wasLeftHalfDone = state.kind in LEAVES_CHANGES && state.status.state === 'failed';
         return job.running || wasLeftHalfDone || copies.has(job.id) ? state : [];
       }),
     );
@@ -198,11 +198,9 @@ export class Jobs implements Disposable {
   }
 }
 
-/** Whether a job that is cancelled leaves a part of its changes in a cluster. */
-const LEAVES_CHANGES: Readonly<Record<JobKind, boolean>> = {
-  installEtcd: false,
-  installEtcdPackage: false,
-  searchValues: false,
+/** The jobs that leave a part of their changes in a cluster when they are cancelled. */
+const LEAVES_CHANGES: Readonly<Partial<Record<JobKind, true>>> = {
+  applyChange: true,
   duplicateFolder: true,
   removePrefix: true,
   revokeLeases: true,
@@ -210,7 +208,7 @@ const LEAVES_CHANGES: Readonly<Record<JobKind, boolean>> = {
 
 /** Whether it is in the middle of changes that the user expects to be finished. */
 function isHalfDone({ kind, status }: Job): boolean {
-  return LEAVES_CHANGES[kind] && status.state === 'running' && !status.cancelling;
+  return kind in LEAVES_CHANGES && status.state === 'running' && !status.cancelling;
 }
 
 /** A job from an earlier run of the app. */

@@ -1,4 +1,7 @@
 import { app } from './app';
+import { changes } from './changes';
+import { history } from './history';
+import { txn } from './txn';
 import { connections } from './connections';
 import { drills } from './drills';
 import { etcdctl } from './etcdctl';
@@ -27,6 +30,9 @@ export const contract = {
   members,
   logs,
   keys,
+  changes,
+  history,
+  txn,
   values,
   watch,
   leases,

@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue, type FailureValue } from './base/failures';
+import { changesJobs } from './changes';
+import { historyJobs } from './history';
 import { contentsJobs } from './contents';
 import { keysJobs } from './keys';
 import { leasesJobs } from './leases';
@@ -23,6 +25,8 @@ export const jobKinds = {
   ...toolchainJobs,
   ...keysJobs,
   ...contentsJobs,
+  ...changesJobs,
+  ...historyJobs,
   ...leasesJobs,
   ...searchJobs,
 } as const satisfies Readonly<Record<string, KindOfJob>>;

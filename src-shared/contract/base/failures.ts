@@ -1,5 +1,8 @@
 import * as v from 'valibot';
 import { bytes } from './bytes';
+import { changeFailures } from './failures-of-changes';
+import { historyFailures } from './failures-of-history';
+import { txnFailures } from './failures-of-txn';
 import { fileFailures } from './failures-of-files';
 import { localFailures } from './failures-of-local';
 import {
@@ -55,6 +58,9 @@ const single = {
   BUSY: v.object({ name: v.string(), action: busyActions }),
   ...localFailures,
   ...fileFailures,
+  ...changeFailures,
+  ...historyFailures,
+  ...txnFailures,
   /** No node of a drill's cluster is what an action names, such as `n7` or `follower`. */
   DRILL_NO_TARGET: v.object({ target: v.string() }),
   /** The cluster of a drill did not become healthy and reachable within a minute. */

@@ -1,0 +1,4 @@
+/** Registers the area of history. */
+export function historyArea() {
+  return { router: {} };
+}

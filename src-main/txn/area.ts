@@ -1,0 +1,4 @@
+/** Registers the area of transactions. */
+export function txnArea() {
+  return { router: {} };
+}

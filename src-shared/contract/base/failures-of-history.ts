@@ -1,0 +1,2 @@
+/** The failures of history. See `failures.ts`. */
+export const historyFailures = {} as const;

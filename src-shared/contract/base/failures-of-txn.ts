@@ -1,0 +1,2 @@
+/** The failures of transactions. See `failures.ts`. */
+export const txnFailures = {} as const;
