@@ -1,2 +1,2 @@
 /** The review of a change, undo, and comparing. */
-export default {};
+export default { undo: { now: 'Undo', title: 'Undo a change' } };

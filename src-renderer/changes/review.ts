@@ -1,0 +1,29 @@
+import type { PlanRequest } from '@shared/contract/changes';
+import { shallowReadonly, shallowRef } from 'vue';
+
+/** A change that the user sees in full before it is applied. */
+export interface Review {
+  /** The dialog's title, such as "Delete 27 keys". The dialog itself names the cluster and the prefixes. */
+  readonly title: string;
+  /** Its `collisions` are only the first choice: the dialog offers the others. */
+  readonly request: PlanRequest;
+  /** What else the user should know, one sentence each. */
+  readonly notes?: readonly string[];
+  /** Runs when all checked rows are written, also if the dialog was closed meanwhile. */
+  readonly onApplied?: () => void;
+}
+
+const shown = shallowRef<(Review & { readonly id: number }) | null>(null);
+let next = 0;
+
+/** The open review, for `ChangeDialogs`, which the shell mounts once. */
+export const openedReview = shallowReadonly(shown);
+
+/** Opens the review, in place of any other. It plans the change, applies it as a job, and offers Undo. */
+export function openReview(review: Review): void {
+  shown.value = { ...review, id: next++ };
+}
+
+export function closeReview(): void {
+  shown.value = null;
+}
