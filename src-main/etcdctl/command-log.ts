@@ -6,8 +6,8 @@ import { withoutLargeParts } from '../base/bytes/truncate';
 import { Listeners } from '../base/listeners';
 import type { EtcdctlCommand, RecordedAction, Recorder } from '../base/etcdctl/recorder';
 import { masked } from './masked';
-import { bytesOf } from './quote';
-import { type ShellLine, shellLine } from './shell-line';
+import { bytesOf } from '../base/etcdctl/quote';
+import { type ShellLine, shellLine } from '../base/etcdctl/shell-line';
 
 /** How many characters of a line a row shows; the rest is fetched on demand. */
 const START = 400;

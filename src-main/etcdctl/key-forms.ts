@@ -3,8 +3,8 @@ import type { ConnectionSpec } from '@shared/contract/connections';
 import type { KeyValue } from '@shared/contract/keys';
 import { leaseText, signedLeaseId } from '@shared/lease-id';
 import { dialTarget } from '../etcd/endpoint';
-import { quoteWord } from './quote';
-import { MAX_ARGUMENT, shellLine } from './shell-line';
+import { quoteWord } from '../base/etcdctl/quote';
+import { MAX_ARGUMENT, shellLine } from '../base/etcdctl/shell-line';
 
 const base64 = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64');
 

@@ -2,7 +2,7 @@ import { fromText } from '@shared/bytes';
 import { MASK } from '@shared/values/secrets';
 import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { maskedStart, NO_KEY } from '../base/secrets/verdict';
-import { bytesOf } from './quote';
+import { bytesOf } from '../base/etcdctl/quote';
 
 /** How much of a transaction is read, after masking; a row shows far less. Characters. */
 const MAX_SHOWN = 2000;

@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { EtcdctlCommand } from '../../src-main/base/etcdctl/recorder';
 import { CommandLog } from '../../src-main/etcdctl/command-log';
-import { shellLine } from '../../src-main/etcdctl/shell-line';
+import { shellLine } from '../../src-main/base/etcdctl/shell-line';
 import type { TestCluster } from '../support/etcd/etcd';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { scaled } from '../support/matrix';

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import type { EtcdctlCommand } from '../../src-main/base/etcdctl/recorder';
-import { shellLine } from '../../src-main/etcdctl/shell-line';
+import { shellLine } from '../../src-main/base/etcdctl/shell-line';
 import { EtcdClient } from '../../src-main/etcd/client/client';
 import { deleteRange, put, range } from '../../src-main/etcd/calls/kv';
 import * as edits from '../../src-main/keys/edits';

@@ -16,7 +16,7 @@ import { Contents } from '../../src-main/keys/contents';
 import { Keys } from '../../src-main/keys/keys';
 import { sessionSource } from '../../src-main/watch/session-feed';
 import { Watches } from '../../src-main/watch/watches';
-import { shellLine } from '../../src-main/etcdctl/shell-line';
+import { shellLine } from '../../src-main/base/etcdctl/shell-line';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
 import { contentsNeeds } from '../support/keys/needs';
 import { until } from '../support/until';

@@ -14,7 +14,7 @@ import * as v from 'valibot';
 import { afterEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
-import { shellLine } from '../../src-main/etcdctl/shell-line';
+import { shellLine } from '../../src-main/base/etcdctl/shell-line';
 import { EtcdClient } from '../../src-main/etcd/client/client';
 import { openCredentials } from '../../src-main/etcd/client/credentials';
 import { compact, put, range, txn } from '../../src-main/etcd/calls/kv';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { scaled } from '../../test/support/matrix';
+import { scaled } from '../../../test/support/matrix';
 import { printfOf, quotedFormat, quoteWord } from './quote';
 
 /** Runs `script` in a shell from a file, so that it may have any length. */

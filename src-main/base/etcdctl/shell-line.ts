@@ -1,5 +1,5 @@
 import type { CommandCaveat } from '@shared/contract/etcdctl';
-import type { EtcdctlCommand } from '../base/etcdctl/recorder';
+import type { EtcdctlCommand } from './recorder';
 import { bytesOf, printfOf, quotedFormat, quoteWord } from './quote';
 
 /**
