@@ -18,6 +18,7 @@ import { completionsOf } from './search/complete';
 import { fuzzyKeys } from './search/fuzzy';
 import { lifeOf } from './search/key-life';
 import { Searches, type SearchesOptions } from './search/searches';
+import { countPicked } from './tree/picked-count';
 import { Trees } from './trees';
 
 type RouterNeeds = ContentsNeeds & { readonly values: Pick<Values, 'ahead'> };
@@ -50,6 +51,9 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
         rows: os.tree.folder.rows.handler(({ input }) => views.rows(input)),
       },
       summary: os.tree.summary.handler(({ input, signal }) => serveLive(trees.summary(input.tree), signal)),
+      pickedCount: os.tree.pickedCount.handler(({ input, signal }) =>
+        serveLive(countPicked(trees.get(input.tree).keys, input), signal),
+      ),
       toggle: os.tree.toggle.handler(({ input }) => trees.get(input.tree).toggle(input.path, input.expanded)),
       expandAll: os.tree.expandAll.handler(({ input }) => trees.get(input.tree).expandAll(input.path)),
       collapseAll: os.tree.collapseAll.handler(({ input }) => trees.get(input.tree).collapseAll(input.path)),

@@ -7,6 +7,7 @@ import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
 import { clusterId, readFrom } from './base/read-from';
 import { folderParts, keyRange } from './base/key-range';
+import { pickedCount } from './picked';
 import { search } from './search';
 import { contents, sortColumn, sorting } from './contents';
 import { decodedValue } from './values';
@@ -314,6 +315,7 @@ export const keys = {
      * not among it.
      */
     folder: list(folderQuery, treeRow),
+    pickedCount,
     /** May be called before the tree is open. */
     summary: live(v.object(ofTree), treeSummary),
     /** Opens or closes a folder. The state of a folder that does not exist is remembered for when it appears. */
