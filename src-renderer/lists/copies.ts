@@ -1,3 +1,4 @@
+import { escapeFormulas } from '@shared/formula-escape';
 import { visibleLine, visibleText } from '@shared/visible-text';
 
 /** A cell of a list as a copy has it: as it is shown, and its exact value where the text shortens it. */
@@ -36,14 +37,9 @@ export function copied(form: CopyForm, { columns, rows }: CopiedRows): string {
   return asText([titles, ...rows.map((row) => row.map(({ text }) => visibleLine(text)))], figures);
 }
 
-/**
- * RFC 4180. Spreadsheets run a cell that begins like a formula, and others may have written it, so it gets the apostrophe
- * by which they know a text. Figures stay as they are. Some spreadsheets also start a cell after a semicolon, a tab or a
- * line break. Control characters are written out; only JSON is exact.
- */
+/** RFC 4180, without formulas, because others may have written the text. Control characters are written out; only JSON is exact. */
 function inCsv(text: string): string {
-  if (/^[+-]?\d+(\.\d+)?$/.test(text)) return text;
-  const safe = visibleText(text).replace(/(?<=^|[;\t\n])(?="?[=+\-@])/g, "'");
+  const safe = escapeFormulas(visibleText(text));
   return /[",\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 

@@ -13,8 +13,22 @@ export const damageReasons = [
   'emptyKey',
   /** A line or an entry is beyond the limit. */
   'tooLong',
+  /** A configuration file has too many entries, also after its aliases are expanded. */
+  'tooMany',
+  'tooDeep',
+  /** YAML with more than one document. */
+  'documents',
+  /** A YAML tag that only its own program understands, such as `!Ref`. */
+  'tag',
+  /** CSV without a row that names the columns Key and Value. */
+  'header',
+  /** A row of CSV has more or fewer cells than the header. */
+  'columns',
+  /** A quote in CSV is not closed, or stands inside a cell. */
+  'quotes',
 ] as const;
 export type DamageReason = (typeof damageReasons)[number];
 
-/** Why a format cannot hold a key. */
-export const unfitReasons = ['keyNotText', 'valueNotText', 'keyAndFolder'] as const;
+/** Why a format cannot hold a key. `keyAndFolder` is a key with the name of the exported folder itself. */
+export const unfitReasons = ['keyNotText', 'valueNotText', 'keyAndFolder', 'keyTooLong'] as const;
+export type UnfitReason = (typeof unfitReasons)[number];
