@@ -8,6 +8,7 @@ import { useAreas } from './navigation/area';
 import { isPresenting } from './navigation/presenting';
 import { shownArea } from './navigation/shown-area';
 import { commands, listenForShortcuts, runCommand } from './actions/commands';
+import ChangeDialogs from './changes/ChangeDialogs.vue';
 import { followAddress } from './navigation/address';
 import { announceDeletedConnections } from './shell/deleted-connections';
 import BottomDock from './shell/BottomDock.vue';
@@ -103,6 +104,7 @@ followAddress();
       @choose="choose"
     />
     <component :is="each" v-for="(each, index) in always" :key="index" />
+    <ChangeDialogs />
     <ShortcutList />
     <UiHint />
     <UiToasts />

@@ -72,6 +72,9 @@ export function listenForShortcuts(): void {
     const isPlain = !event.ctrlKey && !event.metaKey && !event.altKey && !/^F\d/.test(event.key);
     if (isPlain && event.target instanceof Element && event.target.closest('[role="menu"], [role="dialog"]'))
       return;
+    // A field undoes its own typing.
+    const isInField = event.target instanceof Element && event.target.closest('input, textarea, .cm-editor');
+    if (isInField && isShortcut('Mod+Z', event)) return;
     if (runShortcut(event)) event.preventDefault();
   };
   window.addEventListener('keydown', onKeydown);

@@ -1,5 +1,6 @@
-import type { PlanRequest } from '@shared/contract/changes';
+import type { PlanRequest, ReadyPlan } from '@shared/contract/changes';
 import { shallowReadonly, shallowRef } from 'vue';
+import { t } from '../i18n/text';
 
 /** A change that the user sees in full before it is applied. */
 export interface Review {
@@ -11,6 +12,8 @@ export interface Review {
   readonly notes?: readonly string[];
   /** Runs when all checked rows are written, also if the dialog was closed meanwhile. */
   readonly onApplied?: () => void;
+  /** Takes the checked rows in place of the job, behind a button with this label. The dialog closes when it resolves. */
+  readonly instead?: { readonly label: string; readonly run: (plan: ReadyPlan) => Promise<void> };
 }
 
 const shown = shallowRef<(Review & { readonly id: number }) | null>(null);
@@ -26,4 +29,14 @@ export function openReview(review: Review): void {
 
 export function closeReview(): void {
   shown.value = null;
+}
+
+/** Shows what an undo would bring back, and which keys have changed since. */
+export function reviewUndo(change: string): void {
+  openReview({ title: t('changes.undo.title'), request: { kind: 'undo', change, collisions: 'stop' } });
+}
+
+/** Shows what an interrupted change has done, and what is left. */
+export function reviewRest(change: string): void {
+  openReview({ title: t('changes.rest.title'), request: { kind: 'resume', change, collisions: 'stop' } });
 }

@@ -18,6 +18,11 @@ function inWords(failure: FailureValue): Named {
     const { action, key, permitted } = failure.data;
     return { action: onKeys(action, key), permitted: permittedText(permitted ?? []) };
   }
+  if (failure.code === 'KEYS_CHANGED' || failure.code === 'KEYS_COLLIDE' || failure.code === 'LEASE_ENDED') {
+    const { keys, count } = failure.data;
+    const more = count > keys.length ? [t('failures.moreKeys', {}, count - keys.length)] : [];
+    return { keys: formatList([...keys, ...more]) };
+  }
   if (failure.code === 'DATA_FOLDER_LOCKED') return { host: t(`failures.hosts.${failure.data.host}`) };
   if (failure.code === 'DIFFERENT_CLUSTERS') {
     const sentences = failure.data.clusters.map(({ endpoints }, index) =>

@@ -14,7 +14,7 @@ import JobSteps from './JobSteps.vue';
 import { useJobs } from './jobs';
 import { titleOf, tookText, troubleOf } from './words';
 
-/** A job in the panel: its progress, or how it ended, with its steps on demand. */
+/** A job in the panel: its progress, or how it ended, with its steps on demand. The slot holds more buttons. */
 const { job } = defineProps<{ job: Job }>();
 const jobs = useJobs();
 const title = computed(() => titleOf(job));
@@ -63,6 +63,7 @@ const LOOKS = {
     </div>
     <JobMeter v-if="job.status.state === 'running'" :job="job" />
     <UiFailure v-else-if="job.status.state === 'failed'" :error="troubleOf(job.status.trouble)" />
+    <div class="flex gap-2 empty:hidden"><slot /></div>
     <UiDisclosure :label="t('jobs.steps')"><JobSteps :job="job" /></UiDisclosure>
   </li>
 </template>

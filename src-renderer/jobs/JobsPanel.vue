@@ -5,7 +5,7 @@ import UiButton from '../ui/buttons/UiButton.vue';
 import JobRow from './JobRow.vue';
 import { useJobs } from './jobs';
 
-/** All jobs: those that run, in the order they started, then those that ended, the latest first. */
+/** All jobs: those that run, in the order they started, then those that ended, the latest first. The slot adds buttons to a job. */
 const jobs = useJobs();
 const panel = useTemplateRef<HTMLElement>('panel');
 
@@ -37,7 +37,9 @@ watch(
       </UiButton>
     </header>
     <ul v-if="jobs.all.length > 0" class="min-h-0 divide-y divide-line overflow-y-auto">
-      <JobRow v-for="job in [...jobs.running, ...jobs.ended]" :key="job.id" :job="job" />
+      <JobRow v-for="job in [...jobs.running, ...jobs.ended]" :key="job.id" :job="job"
+        ><slot :job="job"
+      /></JobRow>
     </ul>
     <div v-else class="px-3 py-4">
       <p class="font-medium">{{ t('jobs.empty') }}</p>

@@ -77,6 +77,6 @@ registerCommands(() => [
         </span>
       </button>
     </template>
-    <JobsPanel />
+    <JobsPanel v-slot="{ job }"><slot :job="job" /></JobsPanel>
   </UiPopover>
 </template>

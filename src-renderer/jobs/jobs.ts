@@ -1,4 +1,4 @@
-import type { Job } from '@shared/contract/jobs';
+import type { Job, JobKind } from '@shared/contract/jobs';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { engine } from '../rpc/engine';
@@ -33,6 +33,17 @@ export const useJobs = defineStore('jobs', () => {
     await action().catch(announceFailure);
   }
 
+  /** Resolves when the job has ended. */
+  function endOf<K extends JobKind>(kind: K, id: string): Promise<Extract<Job, { kind: K }>> {
+    const isIt = (job: Job): job is Extract<Job, { kind: K }> => job.id === id && job.kind === kind;
+    const found = () => ended.value.find(isIt);
+    return new Promise((resolve) => {
+      const now = found();
+      if (now) resolve(now);
+      else watch(found, (job) => job && resolve(job), { once: true });
+    });
+  }
+
   return {
     all: jobs,
     running,
@@ -40,6 +51,7 @@ export const useJobs = defineStore('jobs', () => {
     unseen,
     known,
     look,
+    endOf,
     find: (id: string | null) => jobs.value.find((job) => job.id === id) ?? null,
     cancel: (id: string) => attempt(() => engine.jobs.cancel({ job: id })),
     dismiss: (id: string) => attempt(() => engine.jobs.dismiss({ job: id })),

@@ -3,9 +3,11 @@ import { inTurn } from '../i18n/list';
 import { t, type TextKey } from '../i18n/text';
 import { withMarks } from '../values/key-text';
 import { formatBytes, formatMs, formatNumber } from '../words/format';
+import { changeTitle } from './change-words';
 
 /** What a job is doing, or how it ended and how far it had come, in a few words. A result's `count` chooses the plural form. */
 export function titleOf(job: Job): string {
+  if (job.kind === 'applyChange') return changeTitle(job);
   const { kind, about, status, progress } = job;
   const result: TextData = status.state === 'done' ? status.result : {};
   const named = written({

@@ -89,7 +89,11 @@ export function answerAlways(procedure: unknown, answer: Answer): void {
 }
 
 // Whatever takes or shows a key asks for these, and works without an answer.
-for (const stream of [fakeEngine.keys.search.complete, fakeEngine.keys.search.bookmarks.watch])
+for (const stream of [
+  fakeEngine.keys.search.complete,
+  fakeEngine.keys.search.bookmarks.watch,
+  fakeEngine.changes.journal,
+])
   answerAlways(stream, () => new Promise(() => undefined));
 answerAlways(fakeEngine.keys.contents.store, () => Promise.resolve('other'));
 

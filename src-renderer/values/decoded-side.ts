@@ -6,6 +6,8 @@ import { AUTOMATIC, type Route, useDecoded } from './decoded';
 export interface Side {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
+  /** Its masked text, if it is secret for a reason that its key does not show. */
+  readonly masked?: string | undefined;
 }
 
 /** Decodes one side of a diff. `now` is null until the side that `source` gives now is decoded. */
@@ -15,7 +17,12 @@ export function useDecodedSide(connection: ConnectionRef, source: () => Side | n
   const asked = shallowRef<{ readonly of: Side | null; readonly route: Route } | null>(null);
   const route = () => (asked.value?.of === pair.value ? asked.value.route : AUTOMATIC);
   const decoded = useDecoded(connection, () => pair.value, route);
-  const now = computed(() => (decoded.now.value?.of === pair.value ? decoded.now.value : null));
+  const now = computed(() => {
+    const side = decoded.now.value;
+    if (!side || side.of !== pair.value) return null;
+    const { masked } = side.of;
+    return masked === undefined ? side : { ...side, masked: side.masked ?? masked };
+  });
 
   function showAnyway(): void {
     if (now.value?.stopped?.why === 'unasked')

@@ -396,6 +396,8 @@ export default {
   },
   /** Which endpoints lead to one of several clusters. */
   cluster: { one: 'One is at {endpoints}.', another: 'Another is at {endpoints}.' },
+  /** Ends a list of keys. */
+  moreKeys: '{n} more',
   /** How a Quorate runs. */
   hosts: { desktop: 'the desktop app', serve: 'served to a browser', background: 'serving a command' },
   linkLost: {

@@ -39,7 +39,41 @@ export default {
   },
   reached: 'At least {progress} had been done by then.',
   differentValue: 'It has a different value: {key}. | At least one has a different value: {key}.',
+  /** A change of keys, by its kind. */
+  change: {
+    doing: {
+      put: 'Saving {n} key | Saving {n} keys',
+      delete: 'Deleting {n} key | Deleting {n} keys',
+      move: 'Moving {n} key | Moving {n} keys',
+      copy: 'Copying {n} key | Copying {n} keys',
+      lease: 'Changing the lease of {n} key | Changing the lease of {n} keys',
+      import: 'Importing {n} key | Importing {n} keys',
+      compare: 'Changing {n} key | Changing {n} keys',
+      restore: 'Restoring {n} key | Restoring {n} keys',
+      edit: 'Changing {n} key | Changing {n} keys',
+      txn: 'Running a transaction on {n} key | Running a transaction on {n} keys',
+      undo: 'Undoing the change of {n} key | Undoing the change of {n} keys',
+    },
+    did: {
+      put: 'Saved {n} key | Saved {n} keys',
+      delete: 'Deleted {n} key | Deleted {n} keys',
+      move: 'Moved {n} key | Moved {n} keys',
+      copy: 'Copied {n} key | Copied {n} keys',
+      lease: 'Changed the lease of {n} key | Changed the lease of {n} keys',
+      import: 'Imported {n} key | Imported {n} keys',
+      compare: 'Changed {n} key | Changed {n} keys',
+      restore: 'Restored {n} key | Restored {n} keys',
+      edit: 'Changed {n} key | Changed {n} keys',
+      txn: 'Ran a transaction on {n} key | Ran a transaction on {n} keys',
+      undo: 'Undid the change of {n} key | Undid the change of {n} keys',
+    },
+    exactly: 'Nothing was written. | 1 of {total} was written. | {done} of {total} were written.',
+    atLeast:
+      'Some may have been written. | At least 1 of {total} was written. | At least {done} of {total} were written.',
+  },
   place: {
+    key: '{keys} in {name}',
+    keys: '{keys}… in {name}',
     in: 'In {name}',
     within: 'From {prefix} in {name}',
     between: 'From {prefix} in {source} to {name}',
@@ -49,6 +83,18 @@ export default {
   kind: {
     ...history,
     ...sources,
+    applyChange: {
+      running: '{doing}',
+      done: '{did} | {did}. {first} had changed since the review, and was left alone. | {did}. {n} others had changed since the review, and were left alone, such as {first}.',
+      failed: '{doing} failed.',
+      cancelled: '{doing} was cancelled.',
+      cutShort: '{doing} was cut short.',
+      step: {
+        transaction: 'Writing one transaction',
+        batches: 'Writing {batches} batches',
+        settling: 'A write got no answer: checking whether it happened',
+      },
+    },
     installEtcd: {
       running: 'Installing etcd {version}',
       done: 'etcd {version} is ready',

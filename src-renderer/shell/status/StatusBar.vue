@@ -12,6 +12,8 @@ import { formatBytes, formatMs, formatNumber, formatQuota, formatUsed } from '..
 import { useMembers } from '../../members/members';
 import { viewNodes } from '../../members/nodes';
 import { useConnection } from '../../connection/current';
+import ChangeButtons from '../../changes/ChangeButtons.vue';
+import JournalStatus from '../../changes/JournalStatus.vue';
 import JobsStatus from '../../jobs/JobsStatus.vue';
 import { engineInfo, transportState, transportTrouble } from '../../rpc/engine';
 import StatusFigure from './StatusFigure.vue';
@@ -148,7 +150,10 @@ const db = computed(() => {
     </template>
     <span v-else-if="connection.ready">{{ t('shell.status.none') }}</span>
     <span class="ml-auto flex items-center gap-3">
-      <JobsStatus />
+      <JournalStatus />
+      <JobsStatus v-slot="{ job }">
+        <ChangeButtons v-if="job.kind === 'applyChange'" :id="job.about.change" />
+      </JobsStatus>
       <span v-if="transportState === 'lost'" class="font-medium text-warn">
         {{
           transportTrouble === 'unauthorized'

@@ -1,0 +1,42 @@
+import type { Change } from '@shared/contract/changes';
+import type { JobOf } from '@shared/contract/jobs';
+import { isCutShort } from '@shared/contract/jobs';
+import { inTurn } from '../i18n/list';
+import { t } from '../i18n/text';
+import { withMarks } from '../values/key-text';
+import { formatNumber, shortenedToEnd } from '../words/format';
+
+/** What a change of keys is doing, or how it ended and how many keys it wrote. */
+export function changeTitle({ about, status, progress }: JobOf<'applyChange'>): string {
+  const doing = t(`jobs.change.doing.${about.action}`, {}, about.total);
+  if (status.state === 'running') return t('jobs.kind.applyChange.running', { doing });
+  if (status.state === 'done') {
+    const { written, count, first = '' } = status.result;
+    const did = t(`jobs.change.did.${about.action}`, {}, written);
+    return t('jobs.kind.applyChange.done', { did, first: withMarks(first) }, count);
+  }
+  const done = progress?.done ?? 0;
+  const ending = isCutShort(status) ? 'cutShort' : status.state;
+  const named = { done: formatNumber(done), total: formatNumber(about.total) };
+  const reached = mayHaveWrittenMore(status)
+    ? t('jobs.change.atLeast', named, done)
+    : t('jobs.change.exactly', named, done);
+  return inTurn([t(`jobs.kind.applyChange.${ending}`, { doing }), reached]);
+}
+
+/** A write without an answer may have happened. After a restart, any failure may have been one. */
+function mayHaveWrittenMore(status: JobOf<'applyChange'>['status']): boolean {
+  if (status.state !== 'failed') return false;
+  const { trouble } = status;
+  return (
+    trouble.kind === 'bug' ||
+    ['OUTCOME_UNKNOWN', 'FAILED_EARLIER', 'CUT_SHORT'].includes(trouble.failure.code)
+  );
+}
+
+/** Which keys a change wrote, and in which connection. */
+export function whereText({ subject, total }: Pick<Change, 'subject' | 'total'>, name: string): string {
+  if (subject === '') return t('jobs.place.in', { name });
+  const keys = shortenedToEnd(withMarks(subject), 120);
+  return t(total === 1 ? 'jobs.place.key' : 'jobs.place.keys', { keys, name });
+}
