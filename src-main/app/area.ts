@@ -29,7 +29,7 @@ export function appArea(
     pickFile: os.pickFile.handler(async ({ input }) => {
       if (!host.pickFile)
         throw new Failure('UNSUPPORTED_HERE', { action: 'choose-file', platform: host.kind });
-      return { path: await host.pickFile(input.title) };
+      return { path: await host.pickFile(input.title, input.saveAs) };
     }),
   };
   return { router };

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Settings } from '@shared/contract/settings';
-import type { OpenDialogOptions } from 'electron';
+import type { OpenDialogOptions, SaveDialogOptions } from 'electron';
 import { app, BrowserWindow, dialog, nativeTheme, session, shell } from 'electron';
 import { version } from '../../package.json';
 import { dataFolderPath } from '../base/files/data-folder-path';
@@ -82,7 +82,8 @@ function capabilities() {
     const problem = await shell.openPath(path);
     if (problem) throw new Failure('NOT_PERMITTED', { path, action: 'open' });
   };
-  const pickFile = async (title: string) => {
+  const pickFile = async (title: string, saveAs?: string) => {
+    if (saveAs !== undefined) return pickNewFile(title, saveAs);
     const options: OpenDialogOptions = { title, properties: ['openFile', 'showHiddenFiles'] };
     const asking = BrowserWindow.getFocusedWindow();
     const { filePaths } = await (asking
@@ -99,6 +100,19 @@ function capabilities() {
     terminal: true,
     secrets: systemSecrets(),
   } as const;
+}
+
+async function pickNewFile(title: string, name: string): Promise<string | null> {
+  const options: SaveDialogOptions = {
+    title,
+    defaultPath: join(app.getPath('downloads'), name),
+    properties: ['createDirectory', 'showOverwriteConfirmation'],
+  };
+  const asking = BrowserWindow.getFocusedWindow();
+  const { canceled, filePath } = await (asking
+    ? dialog.showSaveDialog(asking, options)
+    : dialog.showSaveDialog(options));
+  return canceled ? null : filePath;
 }
 
 /** Makes native parts (menus, dialogs, title bars) follow the theme of the settings. */

@@ -50,7 +50,7 @@ export function permittedIn(range: KeyRange, { read, write }: Grants): Permitted
 }
 
 /** The intersection of two merged, sorted lists of ranges, in linear time. */
-function common(some: readonly KeyRange[], others: readonly KeyRange[]): KeyRange[] {
+export function common(some: readonly KeyRange[], others: readonly KeyRange[]): KeyRange[] {
   const found: KeyRange[] = [];
   for (let at = 0, from = 0; ;) {
     const [one, other] = [some[at], others[from]];

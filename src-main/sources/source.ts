@@ -14,8 +14,7 @@ export interface ReadOptions {
 interface Open {
   /** Every key begins with it. */
   readonly prefix: Uint8Array;
-  /** How many keys there are; null when only reading them tells, as for a filter or a search. */
-  readonly count: number | null;
+  readonly count: number;
   /** Can be called many times, and gives the same keys each time. */
   pages(options: ReadOptions): Pages;
   dispose(): Promise<void>;
@@ -26,7 +25,7 @@ export interface OpenConnection extends Open {
   readonly kind: 'connection';
   readonly revision: bigint;
   readonly readFrom: ReadFrom;
-  /** The ranges that are read, merged and in order. With a filter or a search, not all of their keys are in the source. */
+  /** The ranges that are read, merged and in order. With a selection, not all of their keys are in the source. */
   readonly ranges: readonly KeyRange[];
   /** Whether the user's roles grant only a part of what was asked for. */
   readonly isPartial: boolean;
@@ -35,7 +34,6 @@ export interface OpenConnection extends Open {
 /** A sorted copy of a file that was read and checked as a whole. Later changes of the file do not reach it. */
 export interface OpenFile extends Open {
   readonly kind: 'file';
-  readonly count: number;
 }
 
 export type OpenSource = OpenConnection | OpenFile;

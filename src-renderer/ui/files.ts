@@ -1,6 +1,6 @@
 /** A browser saves it among its downloads, and Electron asks where. */
-export function download(name: string, content: string | Uint8Array): void {
-  const part = typeof content === 'string' ? content : new Uint8Array(content);
+export function download(name: string, content: string | Uint8Array | Blob): void {
+  const part = typeof content === 'string' || content instanceof Blob ? content : new Uint8Array(content);
   const href = URL.createObjectURL(new Blob([part], { type: 'application/octet-stream' }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   URL.revokeObjectURL(href);

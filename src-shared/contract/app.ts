@@ -44,8 +44,11 @@ export const app = {
   audienceUrl: procedure.output(v.nullable(v.string())),
   /** Asks the address that was set at build time for the latest release. DOWNLOAD_FAILED. */
   checkForUpdates: procedure.output(updateCheck),
-  /** Lets the user choose a file on the engine's machine; null when they cancel. UNSUPPORTED_HERE. */
+  /**
+   * Lets the user choose a file on the engine's machine; null when they cancel. With `saveAs`, they choose where to save
+   * a file, and that name is suggested. UNSUPPORTED_HERE.
+   */
   pickFile: procedure
-    .input(v.object({ title: v.string() }))
+    .input(v.object({ title: v.string(), saveAs: v.optional(v.string()) }))
     .output(v.object({ path: v.nullable(v.string()) })),
 };

@@ -13,13 +13,20 @@ export type Listed = v.InferOutput<typeof listed>;
 /** What the user took out of a selection again. */
 const except = v.optional(listed);
 
-/** Keys that a user picked. Those that do not exist at the source's revision are left out. */
-export const selection = v.variant('kind', [
-  v.object({ kind: v.literal('listed'), ...listed.entries, except }),
+/**
+ * Keys that a user picked. For each key the nearest entry decides: its own, or else that of the longest folder around it.
+ * Keys that do not exist at the source's revision are left out.
+ */
+const selection = v.variant('kind', [
+  v.object({
+    kind: v.literal('listed'),
+    ...listed.entries,
+    except,
+    /** Only the keys that the tree shows with this filter; see `treeQuery`. */
+    filter: v.optional(v.object({ text: bytes, ignoreCase: v.boolean() })),
+  }),
   /** All hits of a search, by its ID. NOT_FOUND when it is no longer kept. */
   v.object({ kind: v.literal('search'), search: v.string(), except }),
-  /** All keys that the tree shows with this filter; see `treeQuery`. */
-  v.object({ kind: v.literal('filter'), filter: bytes, ignoreCase: v.boolean(), except }),
 ]);
 export type Selection = v.InferOutput<typeof selection>;
 
@@ -37,11 +44,11 @@ export const connectionSource = v.object({
 export type ConnectionSource = v.InferOutput<typeof connectionSource>;
 
 /** A file on the engine's machine. `name` is what the user calls it, which differs from the path for an upload. */
-export const keyFile = v.object({ path: v.string(), name: v.string() });
+const keyFile = v.object({ path: v.string(), name: v.string() });
 export type KeyFile = v.InferOutput<typeof keyFile>;
 
 /** The keys of a file that begin with `prefix`; an empty one takes all. */
-export const fileSource = v.object({
+const fileSource = v.object({
   kind: v.literal('file'),
   file: keyFile,
   format: v.picklist(importFormats),
@@ -108,11 +115,14 @@ export const sourcesJobs = {
   },
 } as const;
 
+/** What one call of an upload or a download carries. Bytes. */
+export const FILE_PIECE = 2 ** 20;
+
 /** Sources of keys, and their export. */
 export const sources = {
   /** Tells a file's format from its name and its beginning. */
   recognise: procedure.input(v.object({ file: keyFile })).output(recognised),
-  /** Reads a whole file. KEY_FILE_DAMAGED, KEY_FILE_DUPLICATE, KEY_FILE_MASKED, NOT_TEXT, FILE_NEWER. */
+  /** Reads a whole file. KEY_FILE_DAMAGED, KEY_FILE_DUPLICATE, KEY_FILE_MASKED, KEY_FILE_NEWER, NOT_TEXT. */
   inspect: procedure.input(v.object({ source: fileSource })).output(fileSummary),
   /** How many keys a source has, and at which revision. */
   count: procedure
@@ -120,6 +130,15 @@ export const sources = {
     .output(v.object({ count, revision: decimal, isPartial: v.boolean() })),
   /** The first key whose value holds a secret; null when there is none. Reads the values up to that key. */
   findSecret: procedure.input(v.object({ source: connectionSource })).output(v.nullable(bytes)),
+  /**
+   * Adds the next piece to a file that a window sends; a null `path` begins one. The engine keeps the latest few
+   * until it ends. KEY_FILE_GONE, DISK_FULL.
+   */
+  upload: procedure
+    .input(v.object({ path: v.nullable(v.string()), bytes }))
+    .output(v.object({ path: v.string() })),
+  /** A piece of an export that was made for a download. An empty piece ends it, and deletes the file. KEY_FILE_GONE. */
+  download: procedure.input(v.object({ job: v.string(), offset: count })).output(bytes),
   /** Starts the job that writes a source to a file. The file gets its name only when it is complete. */
   export: procedure.input(exportRequest).output(v.object({ job: v.string() })),
 };

@@ -23,9 +23,9 @@ export interface HostCapabilities {
   readonly openFolder: ((path: string) => Promise<void>) | null;
   /**
    * Lets the user choose a file in the system's dialog; null when the host has none. Resolves to null when the
-   * user cancels.
+   * user cancels. With `saveAs`, it asks where to save a file of that name.
    */
-  readonly pickFile: ((title: string) => Promise<string | null>) | null;
+  readonly pickFile: ((title: string, saveAs?: string) => Promise<string | null>) | null;
   /** Starts the app's helper threads and processes. */
   readonly launcher: Launcher;
   /** Whether windows may have a terminal. */

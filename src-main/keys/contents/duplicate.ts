@@ -4,7 +4,7 @@ import { hasValue, putOperation, rangeOperation, txn, unchangedSince } from '../
 import type { CallOptions } from '../../etcd/client/call-options';
 import type { EtcdClient } from '../../etcd/client/client';
 import type { ExpectedCluster } from '../../etcd/expected-cluster';
-import type { ScanPage } from '../source/scan';
+import type { ScanPage } from '../../etcd/calls/scan';
 import { namingKey } from './too-large';
 
 /** By default etcd takes 128 operations and 1.5 MiB in one transaction. A larger value travels alone. */

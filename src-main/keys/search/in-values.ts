@@ -4,7 +4,7 @@ import { isNamedSecret } from '../../base/secrets/verdict';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { EtcdClient } from '../../etcd/client/client';
-import { scan } from '../source/scan';
+import { scan } from '../../etcd/calls/scan';
 import { BATCH_BYTES, type Finding, hitOf, type SearchContext } from './in-keys';
 import { type Batch, type BatchMatch } from './match-batch';
 

@@ -1,5 +1,9 @@
+import { damage, unfit } from './key-file-reasons';
+
 /** Why something failed, as the contract's reasons have it: what stands after a colon in the sentences of `failures.ts`. */
 export default {
+  damage,
+  unfit,
   input: {
     'other-type': 'expected {expected}, got {received}',
     refused: '{received} is not allowed',

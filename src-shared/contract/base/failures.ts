@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { bytes } from './bytes';
 import { changeFailures } from './failures-of-changes';
 import { historyFailures } from './failures-of-history';
+import { sourceFailures } from './failures-of-sources';
 import { txnFailures } from './failures-of-txn';
 import { fileFailures } from './failures-of-files';
 import { localFailures } from './failures-of-local';
@@ -58,6 +59,7 @@ const single = {
   BUSY: v.object({ name: v.string(), action: busyActions }),
   ...localFailures,
   ...fileFailures,
+  ...sourceFailures,
   ...changeFailures,
   ...historyFailures,
   ...txnFailures,

@@ -6,7 +6,7 @@ import { put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { rangesOf } from '../../../src-main/keys/folder';
-import { scan } from '../../../src-main/keys/source/scan';
+import { scan } from '../../../src-main/etcd/calls/scan';
 import { leaseSource } from '../../../src-main/leases/source';
 import { findSites } from '../../../src-main/patterns/sites/find';
 import { startCluster } from '../../support/etcd/etcd';

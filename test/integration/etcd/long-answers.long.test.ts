@@ -7,7 +7,7 @@ import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { readKeys } from '../../../src-main/etcd/watch/mirror';
 import { getAtMember } from '../../../src-main/keys/edits';
-import { scan } from '../../../src-main/keys/source/scan';
+import { scan } from '../../../src-main/etcd/calls/scan';
 import { startCluster } from '../../support/etcd/etcd';
 import { LyingServer } from '../../support/etcd/lying-server';
 import { TcpProxy } from '../../support/tcp-proxy';

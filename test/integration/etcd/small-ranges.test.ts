@@ -6,7 +6,7 @@ import { KV } from '../../../src-main/etcd/gen/kv_pb';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { readKeys } from '../../../src-main/etcd/watch/mirror';
-import { scan } from '../../../src-main/keys/source/scan';
+import { scan } from '../../../src-main/etcd/calls/scan';
 import { leaseSource } from '../../../src-main/leases/source';
 import { answering, encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 

@@ -10,7 +10,7 @@ import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { storeKind } from '../../../src-main/keys/contents/store-kind';
 import { rangesOf } from '../../../src-main/keys/folder';
-import { scan } from '../../../src-main/keys/source/scan';
+import { scan } from '../../../src-main/etcd/calls/scan';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putField } from '../../support/keys/field';
 import { connection, readOnly, serveKeys } from '../../support/keys/served-keys';

@@ -6,7 +6,7 @@ import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { countPrefix } from '../../../src-main/keys/edits';
 import { rangesOf } from '../../../src-main/keys/folder';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
-import { scan } from '../../../src-main/keys/source/scan';
+import { scan } from '../../../src-main/etcd/calls/scan';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putAll } from '../../support/etcd/put-all';
 import { connection, serveKeys } from '../../support/keys/served-keys';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import * as kv from '../../../src-main/etcd/calls/kv';
 import { rangesOf } from '../../../src-main/keys/folder';
-import { scan } from '../../../src-main/keys/source/scan';
+import { scan } from '../../../src-main/etcd/calls/scan';
 import { compactTo, presentRevision } from '../../../src-main/members/alarm-steps';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putAll } from '../../support/etcd/put-all';

@@ -1,0 +1,73 @@
+import { type ExportRequest, FILE_PIECE, type KeyFile } from '@shared/contract/sources';
+import { effectScope, watchEffect } from 'vue';
+import { useJobs } from '../jobs/jobs';
+import { engine, engineInfo } from '../rpc/engine';
+import { chooseFile, download } from '../ui/files';
+import { announceFailure } from '../words/announce';
+
+/* Files of keys get to and from the engine by their path where the host has file dialogs, and otherwise in pieces. */
+
+/** Lets the user choose a file; null when they cancel. Call it from a click or a key press. */
+export async function pickKeyFile(title: string): Promise<KeyFile | null> {
+  if (engineInfo.value?.canPickFiles) {
+    const { path } = await engine.app.pickFile({ title });
+    return path === null ? null : { path, name: path.replace(/^.*[/\\]/, '') };
+  }
+  const file = await chooseFile();
+  return file && keyFileOf(file);
+}
+
+/** Sends a file of the window's machine, such as a dropped one, to the engine. */
+export async function keyFileOf(file: File): Promise<KeyFile> {
+  let path: string | null = null;
+  for (let at = 0; path === null || at < file.size; at += FILE_PIECE) {
+    const bytes = new Uint8Array(await file.slice(at, at + FILE_PIECE).arrayBuffer());
+    ({ path } = await engine.sources.upload({ path, bytes }));
+  }
+  return { path, name: file.name };
+}
+
+/**
+ * Starts an export and returns its job; null when the user cancels. The desktop app asks where to save it. A browser
+ * downloads it as `name` when the job is done.
+ */
+export async function exportToFile(
+  request: Omit<ExportRequest, 'target'>,
+  name: string,
+): Promise<string | null> {
+  if (engineInfo.value?.canPickFiles) {
+    const { path } = await engine.app.pickFile({ title: '', saveAs: name });
+    if (path === null) return null;
+    return (await engine.sources.export({ ...request, target: { kind: 'path', path } })).job;
+  }
+  const { job } = await engine.sources.export({ ...request, target: { kind: 'download', name } });
+  downloadWhenDone(job, name).catch(announceFailure);
+  return job;
+}
+
+async function downloadWhenDone(job: string, name: string): Promise<void> {
+  if (!(await isDone(job))) return;
+  // The browser moves large blobs to its disk.
+  const pieces: Blob[] = [];
+  for (let offset = 0; ;) {
+    const bytes = await engine.sources.download({ job, offset });
+    if (bytes.length === 0) break;
+    pieces.push(new Blob([new Uint8Array(bytes)]));
+    offset += bytes.length;
+  }
+  download(name, new Blob(pieces));
+}
+
+/** Waits for the end of a job. */
+function isDone(id: string): Promise<boolean> {
+  const jobs = useJobs();
+  const scope = effectScope(true);
+  return new Promise<boolean>((resolve) => {
+    scope.run(() =>
+      watchEffect(() => {
+        const state = jobs.find(id)?.status.state ?? 'running';
+        if (state !== 'running') resolve(state === 'done');
+      }),
+    );
+  }).finally(() => scope.stop());
+}

@@ -1,0 +1,25 @@
+/** Why a file of keys cannot be read, and why a format cannot hold a key. Clauses, without a full stop. */
+export const damage = {
+  syntax: 'the text breaks the rules of this format',
+  shape: 'a field is missing, or is not what this format expects',
+  encoding: 'its base64, hex or escape is not valid',
+  cut: 'the file ends too early',
+  more: 'etcdctl wrote only the first keys ("more": true), so repeat the command without --limit',
+  noValues: 'it has no values, as after --keys-only or --count-only',
+  emptyKey: 'the key is empty',
+  tooLong: 'it is too long',
+  tooMany: 'the file has too many entries',
+  tooDeep: 'it is nested too deeply',
+  documents: 'a second YAML document begins here',
+  tag: 'it has a YAML tag that only its own program understands',
+  header: 'no row names the columns Key and Value',
+  columns: 'the row has more or fewer cells than the header',
+  quotes: 'a quote is not closed, or stands inside a cell',
+};
+
+export const unfit = {
+  keyNotText: 'the key is not text',
+  valueNotText: 'its value is not text',
+  keyAndFolder: 'it has the same name as a folder',
+  keyTooLong: 'the key is too long',
+};
