@@ -2,6 +2,9 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Disposable } from './lifecycle';
 import { type Held, RefCounted } from './ref-counted';
 
+/** A user who slides through the past visits many revisions, and seldom returns to one. Milliseconds. */
+const PINNED_LINGER_MS = 1000;
+
 /** One item for each connection, shared by all who use it and disposed of with its connection. */
 export class PerConnection<T extends Disposable> implements Disposable {
   readonly #make: (connection: ConnectionRef) => T;
@@ -38,9 +41,10 @@ export class PerConnection<T extends Disposable> implements Disposable {
 
   #of(connection: ConnectionRef): RefCounted<T> {
     const name = JSON.stringify(connection);
+    const lingerMs = connection.at === undefined ? this.#lingerMs : PINNED_LINGER_MS;
     const kept = this.#kept.get(name) ?? {
       connection,
-      shared: new RefCounted(() => this.#make(connection), this.#lingerMs),
+      shared: new RefCounted(() => this.#make(connection), lingerMs),
     };
     this.#kept.set(name, kept);
     return kept.shared;

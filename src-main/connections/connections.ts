@@ -1,8 +1,9 @@
-import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import type { ConnectionSpec } from '@shared/contract/connections';
 import type { HeldWrites } from '@shared/contract/members';
 import { type Live, LiveValue } from '../base/live';
 import type { EtcdClient } from '../etcd/client/client';
+import { pinnedTo } from '../etcd/client/pinned';
 import type { MembersSource } from '../members/source';
 import type { RemoteConnections } from './remotes';
 import type { ConnectionShell } from './remote-shell';
@@ -42,12 +43,12 @@ export class Connections {
 
   /**
    * The client, shared by all callers and disposed of with the connection. For other errors see
-   * `RemoteConnections`.
+   * `RemoteConnections`. A connection that is pinned to a revision gets a view of it: see `pinnedTo`.
    */
   client(ref: ConnectionRef): EtcdClient {
     const client = ref.kind === 'local' ? this.#local.client(ref.cluster) : this.#remote.client(ref.id);
-    if (!this.#followed.has(client)) this.#follow(ref, client);
-    return client;
+    if (!this.#followed.has(client)) this.#follow(presentOf(ref), client);
+    return ref.at === undefined ? client : pinnedTo(client, BigInt(ref.at));
   }
 
   /** The listener lives as long as the client. */

@@ -1,3 +1,4 @@
+import { hasInjectionContext, inject, type InjectionKey, provide } from 'vue';
 import { t } from '../i18n/text';
 import { useConnection } from '../connection/current';
 import type { MenuItem } from '../ui/overlays/menu';
@@ -16,10 +17,18 @@ export interface Actions<Subject> {
   run: (id: string, subject: Subject) => boolean;
 }
 
+const readOnlyKey: InjectionKey<() => string | null> = Symbol('read-only');
+
+/** Makes the actions of all components below this one refuse writes, while `reason` gives a sentence. */
+export function provideReadOnly(reason: () => string | null): void {
+  provide(readOnlyKey, reason);
+}
+
 /** Applies the rules of the current connection to `all`. The ids of their commands start with `area`. */
 export function useActions<S>(area: string, all: readonly Action<S>[]): Actions<S> {
   const connection = useConnection();
-  const rules = (): ActionRules => ({ readOnly: connection.readOnly ? t('ui.readOnly') : null });
+  const reason = hasInjectionContext() ? inject(readOnlyKey, null) : null;
+  const rules = (): ActionRules => ({ readOnly: connection.readOnly ? t('ui.readOnly') : (reason?.() ?? null) });
   const find = (id: string) => all.find((action) => action.id === id);
 
   const disabledReason = (id: string, subject: S) => {

@@ -13,9 +13,10 @@ export function isSameConnection(one: ConnectionRef | null, other: ConnectionRef
   return one === other || (one !== null && other !== null && nameOf(one) === nameOf(other));
 }
 
-/** A text that identifies a connection: equal for the same one, different for any other. */
+/** A text that identifies a connection: equal for the same one, different for any other, and for each revision that it is pinned to. */
 export function nameOf(connection: ConnectionRef): string {
-  return connection.kind === 'local' ? `local ${connection.cluster}` : `remote ${connection.id}`;
+  const name = connection.kind === 'local' ? `local ${connection.cluster}` : `remote ${connection.id}`;
+  return connection.at === undefined ? name : `${name} at ${connection.at}`;
 }
 
 /**

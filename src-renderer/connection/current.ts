@@ -1,6 +1,6 @@
 import type { Cluster } from '@shared/contract/local';
 import type { RemoteConnection } from '@shared/contract/connections';
-import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import { useClusterFeed } from './local-feed';
@@ -72,13 +72,16 @@ export const useConnection = defineStore('connection', () => {
 
   /** Shows this connection, now or as soon as it is known. */
   function select(ref: ConnectionRef): void {
-    wanted.value = ref;
-    storeSelection(ref);
+    wanted.value = presentOf(ref);
+    storeSelection(wanted.value);
   }
+
+  const find = (ref: ConnectionRef) =>
+    connections.value.find((each) => isSameConnection(each.ref, presentOf(ref)));
 
   /** Whether a connection is known to exist no more. One that cannot be read now may still exist. */
   function isRemoved(ref: ConnectionRef): boolean {
-    if (connections.value.some((each) => isSameConnection(each.ref, ref))) return false;
+    if (find(ref)) return false;
     if (ref.kind === 'local') return feed.state?.unreadable.length === 0;
     return remotes.told && remotes.problem === null && remotes.error === null;
   }
@@ -104,7 +107,7 @@ export const useConnection = defineStore('connection', () => {
     ready: computed(() => feed.state !== null && remotes.told),
     connections,
     /** Looks up any connection; undefined for one that is not known. */
-    find: (ref: ConnectionRef) => connections.value.find((each) => isSameConnection(each.ref, ref)),
+    find,
     isRemoved,
     select,
   };

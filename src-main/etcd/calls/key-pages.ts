@@ -58,7 +58,7 @@ export async function* keyPages(
   signal: AbortSignal,
   pageKeys = PAGE,
 ): AsyncGenerator<KeyPage, void, void> {
-  const rest: Rest = { ...range, revision: revision ?? 0n, count: Infinity };
+  const rest: Rest = { ...range, revision: revision ?? client.pinnedRevision ?? 0n, count: Infinity };
   const size = databaseBytes(client, signal);
   // A stream tells its revision only at its end, which is too late when it breaks.
   rest.revision ||= (

@@ -68,6 +68,8 @@ export class EtcdClient implements Disposable {
   readonly held = new HeldWrites();
   /** Which cluster the endpoints lead to, as told by all answers. */
   readonly lineage: Lineage;
+  /** See `pinnedTo`. */
+  readonly pinnedRevision: bigint | null = null;
   readonly #clock: () => number;
   readonly #cutOff: () => readonly string[];
   readonly #health = new LiveValue<readonly EndpointHealth[]>([]);

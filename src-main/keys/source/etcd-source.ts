@@ -18,7 +18,11 @@ export function etcdSource(client: EtcdClient, log: Log): KeySource {
   return {
     pages: (range, revision, signal) => keyPages(client, range, revision, signal),
     few: (range, revision, signal) => fewKeys(client, range, revision, signal),
-    watch: (range, from, listener) => watchKeys(client, range, from, listener, log),
+    watch: (range, from, listener) =>
+      client.pinnedRevision === null
+        ? watchKeys(client, range, from, listener, log)
+        : // The past changes only when the cluster gets another history.
+          client.lineage.onWentBack((told) => listener.missed(otherHistory(told))),
     onReconnect: (listener) => client.onReconnect(listener),
     onOtherHistory: (listener) => client.lineage.onWentBack((told) => listener(otherHistory(told))),
     clusterId: () => (client.lineage.clusterId === 0n ? undefined : hexId(client.lineage.clusterId)),
