@@ -9,6 +9,7 @@ import { ListViews, serveLive } from '../rpc/streams';
 import type { DecodingValues } from './log/decoder';
 import { EventView } from './log/event-view';
 import { eventOf } from './log/rows';
+import { undoEditsOf } from './log/undo-edits';
 import { createFile } from './readers/new-file';
 import { holdsSecrets } from './readers/secrets';
 import { summaries } from './readers/summary';
@@ -37,6 +38,10 @@ export function watchRouter(os: Implementer['watch'], watches: Watches) {
     event: os.event.handler(({ input: { watch, seq } }) => {
       const entry = watches.get(watch).log.entry(seq);
       return entry && eventOf(seq, entry);
+    }),
+    undoEdits: os.undoEdits.handler(({ input: { watch, seq } }) => {
+      const { log, info } = watches.get(watch);
+      return undoEditsOf(log, info, seq);
     }),
     summary: os.summary.handler(({ input, signal }) =>
       summaries(watches.get(input.watch), input.filter, signal),

@@ -16,7 +16,7 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { type Live, pause } from '../base/live';
 import { type Recorder, recorded } from '../base/etcdctl/recorder';
-import { watchCommand } from './etcdctl';
+import { watchCommand } from '../base/etcdctl/watch-command';
 import type { WatchSource } from './feed';
 import { decoderOf, type DecodingValues } from './log/decoder';
 import { SharedBudget } from './log/shared-budget';

@@ -248,6 +248,18 @@ export const watchEvent = v.object({
 });
 export type WatchEvent = v.InferOutput<typeof watchEvent>;
 
+/** The edits that undo the logged changes of one revision; see `edit` in `changes.ts`. */
+const undoEdits = v.object({
+  edits: v.array(
+    v.object({ key: bytes, value: v.nullable(bytes), lease: v.optional(v.nullable(leaseId)), modRevision: int64 }),
+  ),
+  /** Logged changes without an edit: the log lacks their previous values, or these are too many. */
+  leftOut: count,
+  /** Whether the log is sure to have every change of that revision. */
+  isWhole: v.boolean(),
+});
+export type UndoEdits = v.InferOutput<typeof undoEdits>;
+
 export const RATE_SECONDS = 120;
 export const BUSIEST_KEYS = 100;
 
@@ -300,6 +312,8 @@ export const watch = {
   log: list(watchQuery, watchRow),
   /** null when the log dropped it, or it is a marker. VALUE_TOO_LARGE, also for the previous value; KEY_TOO_LONG. */
   event: procedure.input(v.object({ ...ofWatch, seq: count })).output(v.nullable(watchEvent)),
+  /** For the transaction of an event; null as for `event`. */
+  undoEdits: procedure.input(v.object({ ...ofWatch, seq: count })).output(v.nullable(undoEdits)),
   /** Comes once a second. */
   summary: live(v.object({ ...ofWatch, filter: eventFilter }), watchSummary),
   /**

@@ -18,7 +18,7 @@ import { shellLine } from '../../src-main/base/etcdctl/shell-line';
 import { EtcdClient } from '../../src-main/etcd/client/client';
 import { openCredentials } from '../../src-main/etcd/client/credentials';
 import { compact, put, range, txn } from '../../src-main/etcd/calls/kv';
-import { watchCommand } from '../../src-main/watch/etcdctl';
+import { watchCommand } from '../../src-main/base/etcdctl/watch-command';
 import { EventView } from '../../src-main/watch/log/event-view';
 import { LoggedWatch } from '../../src-main/watch/logged-watch';
 import { sessionSource } from '../../src-main/watch/session-feed';

@@ -78,6 +78,10 @@ function show(row: EventRow): void {
 }
 
 const actions = useEventActions(() => info.id, show);
+registerCommands(() => {
+  const row = active.value === null ? undefined : list.peek(active.value);
+  return actions.commands(t('watch.title'), row?.kind === 'event' ? row : null);
+});
 const menuOf = (row: WatchRow) => (row.kind === 'event' ? actions.menu(row) : []);
 
 /** A chosen change stays in place: following would scroll it away while the user reads it. */

@@ -1,4 +1,4 @@
-import { Copy, FolderTree, PanelRightOpen } from '@lucide/vue';
+import { Copy, FolderTree, PanelRightOpen, RotateCcw, Undo2 } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { EventRow, WatchEvent } from '@shared/contract/watch';
 import { t } from '../../i18n/text';
@@ -10,6 +10,8 @@ import { engine } from '../../rpc/engine';
 import { showToast } from '../../ui/overlays/toast';
 import { copyDecoded, copyWholeKey } from '../../values/copy';
 import { announceFailure } from '../../words/announce';
+import { formatNumber } from '../../words/format';
+import { restorePrevious, undoTransaction } from './restore/undo';
 
 /** The actions on a change in the log of `watch`. */
 export function useEventActions(watch: () => string, open: (row: EventRow) => void): Actions<EventRow> {
@@ -44,6 +46,27 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       title: () => t('keys.key.open'),
       icon: FolderTree,
       run: (row) => void openKey(row),
+    },
+    {
+      id: 'restore',
+      section: 'restore',
+      title: () => t('history.watch.restore'),
+      command: t('history.watch.restore'),
+      icon: RotateCcw,
+      writes: true,
+      applies: ({ group }) => !group,
+      disabledReason: ({ change }) => (change === 'created' ? t('history.watch.wasCreated') : null),
+      run: (row) => void withWhole(row, (event) => connection.ref && restorePrevious(connection.ref, event)),
+    },
+    {
+      id: 'undo',
+      section: 'restore',
+      title: ({ group }) =>
+        group ? t('history.watch.undoCounted', { n: formatNumber(group.count) }) : t('history.watch.undo'),
+      command: t('history.watch.undo'),
+      icon: Undo2,
+      writes: true,
+      run: (row) => void (connection.ref && undoTransaction(connection.ref, watch(), row).catch(announceFailure)),
     },
     {
       id: 'copyKey',

@@ -1,2 +1,7 @@
 /** Failures of reading past revisions. */
-export default {};
+export default {
+  TRANSACTION_TOO_LARGE: {
+    what: 'This transaction changed more than {limit} keys, which is too many to undo from a watch.',
+    next: 'In Keys, view revision {revision} and restore the folder.',
+  },
+};

@@ -17,6 +17,7 @@ const { of, size, renewed, gone } = defineProps<{
   /** Whether the key was deleted: nothing is attached to its lease any more. */
   gone: boolean;
 }>();
+const emit = defineEmits<{ history: [] }>();
 const leaseTime = useAreas().find((area) => area.leaseTime)?.leaseTime;
 
 /** etcd's default limit per request (--max-request-bytes). */
@@ -60,7 +61,19 @@ const hints = computed(() =>
   <dl class="flex flex-wrap items-center gap-x-4 gap-y-0.5 text-xs">
     <div v-for="[name, figure] in figures" :key="name" class="flex items-center gap-1.5">
       <dt :data-hint="t(hintOf[name])" class="text-ink-faint">{{ t(nameOf[name]) }}</dt>
-      <dd class="font-mono select-text">{{ formatNumber(figure) }}</dd>
+      <dd class="font-mono select-text">
+        <button
+          v-if="name === 'version'"
+          type="button"
+          class="rounded-sm text-accent hover:underline"
+          :aria-label="t('history.showVersion', { version: formatNumber(figure) })"
+          :title="t('history.show')"
+          @click="emit('history')"
+        >
+          {{ formatNumber(figure) }}
+        </button>
+        <template v-else>{{ formatNumber(figure) }}</template>
+      </dd>
     </div>
     <div v-if="of" class="flex items-center gap-1.5">
       <dt :data-hint="t('keys.key.leaseHint')" class="text-ink-faint">{{ t('keys.key.lease') }}</dt>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { Copy, FileDiff, Save, Undo2 } from '@lucide/vue';
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
-import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
@@ -18,11 +18,13 @@ import UiBadge from '../../../ui/UiBadge.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
+import UiTabs from '../../../ui/UiTabs.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import { copyValue } from '../../../values/copy';
 import { copyDraft, copyKey } from '../actions/copy';
 import type { Draft } from '../drafts/drafts';
+import { useKeyTab } from '../history/tab';
 import ChooseVariant from '../value/ChooseVariant.vue';
 import ConfirmObject from '../value/ConfirmObject.vue';
 import DraftCharsets from '../value/DraftCharsets.vue';
@@ -40,7 +42,7 @@ import MemberCopy from './MemberCopy.vue';
 import { useOpenKey } from './open-key';
 import ValueEditor from './ValueEditor.vue';
 
-/** One key: its metadata, and its value to read and edit. Remounted for each key. */
+/** One key: its metadata, its value to read and edit, and its history. Remounted for each key. */
 const {
   connection,
   path,
@@ -58,11 +60,16 @@ const { state, draft, view, saving } = open;
 const { mode, shown, steps } = view;
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
+const KeyHistory = defineAsyncComponent(() => import('../history/KeyHistory.vue'));
+const shownTab = useKeyTab();
+const tabs = (['value', 'history'] as const).map((id) => ({ id, label: t(`history.tabs.${id}`) }));
+const isReadOnly = computed(() => current.readOnly || connection.at !== undefined);
+
 const name = toText(path);
 const now = computed(() => (state.value.kind === 'there' ? state.value.now : null));
 const known = computed(() => now.value ?? (state.value.kind === 'absent' ? state.value.last : null));
 const readonly = computed(
-  () => current.readOnly || view.isLocked.value || (state.value.kind === 'absent' && draft.value === null),
+  () => isReadOnly.value || view.isLocked.value || (state.value.kind === 'absent' && draft.value === null),
 );
 const bytes = computed(() => (draft.value ? draft.value.bytes : (view.now.value?.content ?? null)));
 /** The key as it was when the text in the editor was read. */
@@ -72,7 +79,7 @@ const size = computed(() => {
   const isAsTyped = steps.value.length === 0 && !draft.value?.isFormattedView;
   return (isAsTyped ? bytes.value : known.value?.value)?.length ?? null;
 });
-const canSave = computed(() => draft.value !== null && draft.value.bytes !== null && !current.readOnly);
+const canSave = computed(() => draft.value !== null && draft.value.bytes !== null && !isReadOnly.value);
 
 const stopped = useStoppedCluster();
 /** What the pane shows of a key whose cluster is stopped, in place of what its endpoints do not answer. */
@@ -137,6 +144,7 @@ registerCommands(() => [
 /** Whether focus was requested before the value had loaded. */
 let wanted = false;
 function focus(): void {
+  shownTab.tab = 'value';
   wanted = editor.value === null;
   editor.value?.focus();
 }
@@ -195,13 +203,13 @@ defineExpose({ focus });
     </p>
     <!-- An unsaved edit is there to read even while its key cannot be read. -->
     <template v-if="state.kind !== 'unread' || draft">
-      <KeyMetadata :of="known" :size="size" :renewed="open.renewed.value" :gone="state.kind === 'absent'" />
+      <KeyMetadata :of="known" :size="size" :renewed="open.renewed.value" :gone="state.kind === 'absent'" @history="shownTab.tab = 'history'" />
       <KeyChanged
         :state="state"
         :draft="draft"
         :outdated="open.outdated.value"
         :ended-lease="open.endedLease.value"
-        :read-only="current.readOnly"
+        :read-only="isReadOnly"
         @compare="comparing = true"
         @take-theirs="takeTheirs"
         @again="open.restore"
@@ -221,6 +229,8 @@ defineExpose({ focus });
         :error="open.saveError.value"
         :when="t('keys.key.lastSave')"
       />
+      <UiTabs v-model="shownTab.tab" :class="shownTab.tab === 'value' ? 'min-h-54!' : 'min-h-96!'" :tabs="tabs" :label="t('history.tabs.label')">
+<template #value><div class="flex h-full flex-col pt-2">
       <ValueEditor
         v-if="view.now.value || draft"
         ref="editor"
@@ -258,6 +268,9 @@ defineExpose({ focus });
         />
       </ValueEditor>
       <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
+</div></template>
+<template #history><KeyHistory :connection="presentOf(connection)" :path="path" /></template>
+</UiTabs>
     </template>
     <template v-if="question && draft">
       <InvalidText v-if="'problem' in question" :problem="question.problem" @answer="question.answer" />

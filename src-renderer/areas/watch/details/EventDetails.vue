@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { X } from '@lucide/vue';
+import { RotateCcw, X } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref } from 'vue';
@@ -13,6 +13,7 @@ import { withMarks } from '../../../values/key-text';
 import type { ValueMode } from '../../../values/value-mode';
 import { useConnection } from '../../../connection/current';
 import { useEvent } from './event';
+import { restorePrevious } from '../restore/undo';
 import EventValue from './EventValue.vue';
 
 /** Everything etcd reported about one change, to read and to copy. */
@@ -59,6 +60,13 @@ const facts = computed(() => {
           }}</PlaceLink></KeyText
         >
       </h2>
+      <UiIconButton
+        v-if="event && event.change !== 'created' && current.ref && !current.readOnly"
+        :icon="RotateCcw"
+        size="sm"
+        :label="t('history.watch.restore')"
+        @click="restorePrevious(current.ref, event)"
+      />
       <UiIconButton :icon="X" size="sm" :label="t('watch.details.close')" @click="emit('close')" />
     </header>
     <template v-if="event">

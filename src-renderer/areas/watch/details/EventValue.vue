@@ -10,7 +10,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import { autoMode, showValue, type ValueMode } from '../../../values/value-mode';
-import { AUTOMATIC, type Route, useDecoded } from '../../../values/decoded';
+import { useDecodedSide } from '../../../values/decoded-side';
 import { stoppedText } from '../../../values/stopped-text';
 import { maskedText } from '../../../values/masked';
 import { copyDecoded, copyWholeKey } from '../../../values/copy';
@@ -27,25 +27,11 @@ type View = ValueMode | 'diff';
 const wanted = defineModel<View | null>('view', { default: null });
 
 const value = computed(() => event.value ?? event.previous?.value ?? null);
-function decoded(bytes: () => Uint8Array | null | undefined) {
-  const pair = computed(() => {
-    const stored = bytes();
-    return stored ? { key: event.key, value: stored } : null;
-  });
-  /** "Show anyway" applies only to the value that it was clicked for. */
-  const asked = shallowRef<{ readonly of: unknown; readonly route: Route } | null>(null);
-  const route = () => (asked.value?.of === pair.value ? asked.value.route : AUTOMATIC);
-  const { now, isFetching } = useDecoded(connection, () => pair.value, route);
-  // The value before may be that of another key.
-  const side = computed(() => (now.value?.of === pair.value ? now.value : null));
-  const ask = () => {
-    if (side.value?.stopped?.why === 'unasked')
-      asked.value = { of: pair.value, route: { ...AUTOMATIC, anySize: true } };
-  };
-  return [side, ask, isFetching] as const;
-}
-const [latest, askLatest, isFetchingLatest] = decoded(() => value.value);
-const [previous, askPrevious, isFetchingPrevious] = decoded(() => event.previous?.value);
+const sideOf = (stored: Uint8Array | null | undefined) => (stored ? { key: event.key, value: stored } : null);
+const newer = useDecodedSide(connection, () => sideOf(value.value));
+const older = useDecodedSide(connection, () => sideOf(event.previous?.value));
+const [latest, previous] = [newer.now, older.now];
+const isFetching = computed(() => newer.isFetching.value || older.isFetching.value);
 /** Waits until both sides are known, so that one click decodes both. */
 const unasked = computed(() =>
   latest.value && (previous.value || !event.previous)
@@ -53,8 +39,8 @@ const unasked = computed(() =>
     : undefined,
 );
 function showAnyway(): void {
-  askLatest();
-  askPrevious();
+  newer.showAnyway();
+  older.showAnyway();
 }
 const best = computed(
   () => latest.value?.language ?? autoMode(latest.value?.content ?? new Uint8Array(0), event.key),
@@ -134,7 +120,7 @@ const title = computed(() => t(`watch.details.valueOf.${event.change}`));
     </p>
     <div v-if="unasked" class="flex shrink-0 items-center gap-2 px-3 pb-1">
       <p class="min-w-0 text-xs text-ink-muted">{{ stoppedText(unasked) }}</p>
-      <UiButton size="sm" :busy="isFetchingLatest || isFetchingPrevious" @click="showAnyway">{{
+      <UiButton size="sm" :busy="isFetching" @click="showAnyway">{{
         t('values.showAnyway')
       }}</UiButton>
     </div>

@@ -1,5 +1,5 @@
 import { defaultOptions, type WatchRange } from '@shared/contract/watch';
-import type { EtcdctlCommand } from '../base/etcdctl/recorder';
+import type { EtcdctlCommand } from './recorder';
 
 const DASH = 0x2d;
 
