@@ -64,10 +64,15 @@ export function historyArea({ connections, values, commands, log }: Needs, os: I
       open: os.key.open.handler(({ input: { connection, key, depth }, signal }) => {
         if (key.length === 0) throw new Failure('KEY_EMPTY', {});
         const record = recorderOf(connection, 'key', key);
-        const list = new LookbackList(readerOf(connection), { key, rangeEnd: new Uint8Array() }, depth, (search) => {
-          record(search);
-          return new KeyHistory(key, search);
-        });
+        const list = new LookbackList(
+          readerOf(connection),
+          { key, rangeEnd: new Uint8Array() },
+          depth,
+          (search) => {
+            record(search);
+            return new KeyHistory(key, search);
+          },
+        );
         return histories.open(list, signal);
       }),
       rows: os.key.rows.handler(({ input }) => histories.rows(input)),

@@ -24,7 +24,10 @@ export class DeletedKeys implements Findings<DeletedKey> {
   rows(from: number, to: number): readonly DeletedKey[] {
     return this.#latest()
       .slice(from, to)
-      .map(([key, revision]) => ({ key: new Uint8Array(Buffer.from(key, 'latin1')), revision: String(revision) }));
+      .map(([key, revision]) => ({
+        key: new Uint8Array(Buffer.from(key, 'latin1')),
+        revision: String(revision),
+      }));
   }
 
   async find(): Promise<void> {

@@ -82,7 +82,8 @@ export class KeyHistory implements Findings<HistoryRow> {
   #follow(): void {
     const { client, log, signal, newest, tell, fail } = this.search;
     signal.throwIfAborted();
-    const missed = () => fail(new Failure('REVISION_COMPACTED', { revision: String(newest), compacted: null }));
+    const missed = () =>
+      fail(new Failure('REVISION_COMPACTED', { revision: String(newest), compacted: null }));
     const session = new WatchSession(
       client,
       { key: this.key, startRevision: newest + 1n },

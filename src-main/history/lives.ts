@@ -15,7 +15,11 @@ export interface Life {
 type Change = Pick<KeyValue, 'createRevision' | 'modRevision' | 'version'>;
 
 /** Adds a change to the lives of a key, which are oldest first. */
-export function note(lives: Life[], { createRevision, modRevision, version }: Change, isDeleted = false): void {
+export function note(
+  lives: Life[],
+  { createRevision, modRevision, version }: Change,
+  isDeleted = false,
+): void {
   const life = lives.at(-1);
   const latest = { last: Number(version), upTo: modRevision };
   if (isDeleted) {

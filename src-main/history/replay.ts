@@ -73,7 +73,9 @@ export async function replay(reader: Reader, { ranges, after, upTo, take, progre
           } catch (error) {
             errors.push(error);
           }
-          progress?.(watches.reduce((min, each) => (each.watch.reached < min ? each.watch.reached : min), upTo));
+          progress?.(
+            watches.reduce((min, each) => (each.watch.reached < min ? each.watch.reached : min), upTo),
+          );
         },
         gap: ({ compactRevision }) => compacted(compactRevision),
         uncertain: compacted,

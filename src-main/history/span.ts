@@ -28,7 +28,11 @@ const POLL_MS = 2000;
 /** The parts of a range that the user may read, at least one. PERMISSION_DENIED. */
 export async function readableIn({ client, signal }: Reader, whole: KeyRange) {
   // etcd checks the permission before the revision, so this visits no key.
-  const error: unknown = await range(client, { ...whole, revision: MAX_INT64, countOnly: true }, { signal }).then(
+  const error: unknown = await range(
+    client,
+    { ...whole, revision: MAX_INT64, countOnly: true },
+    { signal },
+  ).then(
     () => null,
     (failure: unknown) => withPermitted(client, whole, failure),
   );
@@ -52,7 +56,8 @@ export async function revisionsOf(reader: Reader, key: Uint8Array, oldest = 1n):
   } catch (error) {
     if (!isFailure(error) || error.code !== 'REVISION_COMPACTED') throw error;
     const later = await oldestRevision(client, { key, revision: oldest }, log, signal);
-    if (later === null) throw new Failure('REVISION_COMPACTED', { revision: String(oldest), compacted: null });
+    if (later === null)
+      throw new Failure('REVISION_COMPACTED', { revision: String(oldest), compacted: null });
     return revisionsOf(reader, key, later);
   }
 }

@@ -55,8 +55,14 @@ async function revisionOf(reader: Reader, wanted: Wanted): Promise<bigint> {
 }
 
 /** WENT_BACK when the key does not have that life at the revision, as in another history. */
-async function readIn({ client, signal }: Reader, { key, created }: Wanted, revision: bigint, keysOnly: boolean) {
+async function readIn(
+  { client, signal }: Reader,
+  { key, created }: Wanted,
+  revision: bigint,
+  keysOnly: boolean,
+) {
   const { kvs } = await range(client, { key, revision, keysOnly }, { signal, ...VALUE_DEADLINE });
-  if (kvs[0]?.createRevision !== BigInt(created)) throw new Failure('WENT_BACK', { revision: String(revision) });
+  if (kvs[0]?.createRevision !== BigInt(created))
+    throw new Failure('WENT_BACK', { revision: String(revision) });
   return kvs[0];
 }

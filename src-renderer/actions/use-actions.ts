@@ -28,7 +28,9 @@ export function provideReadOnly(reason: () => string | null): void {
 export function useActions<S>(area: string, all: readonly Action<S>[]): Actions<S> {
   const connection = useConnection();
   const reason = hasInjectionContext() ? inject(readOnlyKey, null) : null;
-  const rules = (): ActionRules => ({ readOnly: connection.readOnly ? t('ui.readOnly') : (reason?.() ?? null) });
+  const rules = (): ActionRules => ({
+    readOnly: connection.readOnly ? t('ui.readOnly') : (reason?.() ?? null),
+  });
   const find = (id: string) => all.find((action) => action.id === id);
 
   const disabledReason = (id: string, subject: S) => {

@@ -96,7 +96,10 @@ export const history = {
     .input(v.object({ ...ofKey, ...versionPlace.entries, count: v.pipe(count, v.maxValue(MAX_VERSIONS)) }))
     .output(v.array(keyVersion)),
   /** The keys with a prefix that were deleted and did not exist when the list was opened, the latest deletion first. */
-  deleted: { ...list(v.object({ connection: connectionRef, prefix: bytes, depth }), deletedKey), lookback: live(ofView, lookback) },
+  deleted: {
+    ...list(v.object({ connection: connectionRef, prefix: bytes, depth }), deletedKey),
+    lookback: live(ofView, lookback),
+  },
   /** The keys that changed at a revision. etcd replays its history from there. REVISION_COMPACTED, TRANSACTION_TOO_LARGE. */
   transaction: procedure.input(v.object({ connection: connectionRef, revision: int64 })).output(transaction),
 };

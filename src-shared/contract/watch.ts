@@ -251,7 +251,12 @@ export type WatchEvent = v.InferOutput<typeof watchEvent>;
 /** The edits that undo the logged changes of one revision; see `edit` in `changes.ts`. */
 const undoEdits = v.object({
   edits: v.array(
-    v.object({ key: bytes, value: v.nullable(bytes), lease: v.optional(v.nullable(leaseId)), modRevision: int64 }),
+    v.object({
+      key: bytes,
+      value: v.nullable(bytes),
+      lease: v.optional(v.nullable(leaseId)),
+      modRevision: int64,
+    }),
   ),
   /** Logged changes without an edit: the log lacks their previous values, or these are too many. */
   leftOut: count,

@@ -1,4 +1,10 @@
-import { create, isMessage } from '@bufbuild/protobuf';
+import {
+  create,
+  type DescMessage,
+  type DescMethodUnary,
+  isMessage,
+  type MessageInitShape,
+} from '@bufbuild/protobuf';
 import { RangeRequestSchema, RangeResponseSchema } from '../gen/kv_pb';
 import type { EtcdClient } from './client';
 import { admit } from './grpc-connection';
@@ -8,8 +14,8 @@ import { admit } from './grpc-connection';
  * that one, and its decoded answer has it in the header. A write fails with READ_ONLY. Everything else is the client's own.
  */
 export function pinnedTo(client: EtcdClient, revision: bigint): EtcdClient {
-  function pin<Request>(method: Parameters<typeof admit>[1], request: Request): Request {
-    const message = create(method.input, request as object);
+  function pin<I extends DescMessage>(method: DescMethodUnary<I>, request: MessageInitShape<I>) {
+    const message = create(method.input, request);
     admit(true, method, message);
     const isOfNow = isMessage(message, RangeRequestSchema) && message.revision === 0n;
     return isOfNow ? { ...request, revision } : request;

@@ -8,6 +8,7 @@ import {
   type WatchRow,
 } from '@shared/contract/watch';
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch, watchEffect } from 'vue';
+import { registerCommands } from '../../actions/commands';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useList } from '../../rpc/list';

@@ -66,7 +66,8 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       command: t('history.watch.undo'),
       icon: Undo2,
       writes: true,
-      run: (row) => void (connection.ref && undoTransaction(connection.ref, watch(), row).catch(announceFailure)),
+      run: (row) =>
+        void (connection.ref && undoTransaction(connection.ref, watch(), row).catch(announceFailure)),
     },
     {
       id: 'copyKey',

@@ -56,7 +56,8 @@ export default {
     slider: 'Revision, from oldest to newest',
     range: 'Enter a revision from {oldest} to {newest}.',
     readOnly: 'This is revision {revision}, which is read-only. Go back to now to change keys.',
-    compacted: 'Revision {revision} has been compacted, so its values are gone. The oldest revision is now {oldest}.',
+    compacted:
+      'Revision {revision} has been compacted, so its values are gone. The oldest revision is now {oldest}.',
     future: 'The cluster has not reached revision {revision}. It is at {newest}.',
     toOldest: 'Go to the oldest',
     back: 'Back to now',
@@ -76,9 +77,12 @@ export default {
     undoCounted: 'Undo this transaction ({n} keys)…',
     undoTitle: 'Undo revision {revision} ({n} key) | Undo revision {revision} ({n} keys)',
     reading: 'Reading all keys of revision {revision}…',
-    beyondWatch: 'The transaction also changed {n} key that this watch does not show. It is included. | The transaction also changed {n} keys that this watch does not show. They are included.',
+    beyondWatch:
+      'The transaction also changed {n} key that this watch does not show. It is included. | The transaction also changed {n} keys that this watch does not show. They are included.',
     partial: 'If the transaction changed keys that you may not read, they are left out.',
-    onlyLogged: 'etcd no longer has this transaction. If it changed keys that this watch did not log, they are left out.',
-    leftOut: '{n} key is left out, because its previous value is not available. | {n} keys are left out, because their previous values are not available.',
+    onlyLogged:
+      'etcd no longer has this transaction. If it changed keys that this watch did not log, they are left out.',
+    leftOut:
+      '{n} key is left out, because its previous value is not available. | {n} keys are left out, because their previous values are not available.',
   },
 };

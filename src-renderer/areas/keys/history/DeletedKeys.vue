@@ -100,7 +100,10 @@ function showHistory(key: Uint8Array): void {
   <UiDialog v-model:open="open" size="lg" :title="title">
     <div class="flex h-[26rem] flex-col gap-2 [--columns:24px_minmax(0,1fr)_140px]">
       <div class="flex min-h-0 flex-[3] flex-col rounded-md border border-line">
-        <div class="list-row h-[22px] shrink-0 border-b border-line text-xs text-ink-faint" aria-hidden="true">
+        <div
+          class="list-row h-[22px] shrink-0 border-b border-line text-xs text-ink-faint"
+          aria-hidden="true"
+        >
           <span class="cell col-start-2">{{ t('history.deletedKeys.key') }}</span>
           <span class="cell text-right">{{ t('history.deletedKeys.revision') }}</span>
         </div>
@@ -122,7 +125,9 @@ function showHistory(key: Uint8Array): void {
                     ><Check v-if="isChecked(row)" class="size-3" aria-hidden="true"
                   /></span>
                   <KeyText class="cell font-mono" :text="toText(row.key)" one-line />
-                  <span class="cell text-right font-mono text-ink-muted">{{ formatNumber(row.revision) }}</span>
+                  <span class="cell text-right font-mono text-ink-muted">{{
+                    formatNumber(row.revision)
+                  }}</span>
                 </template>
               </div>
             </template>

@@ -87,7 +87,12 @@ const isKubernetes = computed(() => storeWarning(connection) === 'kubernetes');
         </UiVirtualList>
       </div>
     </div>
-    <LookbackStatus v-model:depth="depth" :state="state" :error="error ?? versions.error.value" @retry="tryAgain">
+    <LookbackStatus
+      v-model:depth="depth"
+      :state="state"
+      :error="error ?? versions.error.value"
+      @retry="tryAgain"
+    >
       <p v-if="isKubernetes">{{ t('history.kubernetes') }}</p>
     </LookbackStatus>
     <div class="min-h-0 flex-[3] border-t border-line pt-2">

@@ -15,8 +15,15 @@ const emit = defineEmits<{ retry: [] }>();
 const progress = computed(() => {
   if (state?.reached === null) return null;
   if (!state?.span) return { value: null, max: 1, text: t('history.lookback.starting') };
-  const [after, reached, newest] = [Number(state.span.after), Number(state.reached), Number(state.span.newest)];
-  const text = t('history.lookback.searching', { reached: formatNumber(reached), newest: formatNumber(newest) });
+  const [after, reached, newest] = [
+    Number(state.span.after),
+    Number(state.reached),
+    Number(state.span.newest),
+  ];
+  const text = t('history.lookback.searching', {
+    reached: formatNumber(reached),
+    newest: formatNumber(newest),
+  });
   return { value: reached > after ? reached - after : null, max: newest - after, text };
 });
 /** How many revisions the next depth covers. */

@@ -46,7 +46,9 @@ const { result, error, isLoading } = usePastValues(
       read(path, revision),
       hasOther ? read(path, withCurrent ? null : revision - 1n) : null,
     ]);
-    const title = isVersion ? nameOf(own) : t('history.deletedAt', { revision: formatNumber(chosen.revision) });
+    const title = isVersion
+      ? nameOf(own)
+      : t('history.deletedAt', { revision: formatNumber(chosen.revision) });
     return { own, title, before: withCurrent ? own : other, after: withCurrent ? other : own };
   },
 );

@@ -35,13 +35,19 @@ export function restoreFrom(pinned: ConnectionRef, subject: KeySubject): void {
   if (revision === undefined) return;
   const { path } = subject;
   const named = { revision: formatNumber(revision) };
-  const review = { title: t('history.past.restoreTitle', named), onApplied: () => past.show(connection, null) };
+  const review = {
+    title: t('history.past.restoreTitle', named),
+    onApplied: () => past.show(connection, null),
+  };
   if (isFolder(subject)) {
     const source = { kind: 'connection', connection, prefix: path, revision } as const;
     const request = { kind: 'restore', source, target: { connection, prefix: path }, remove: true } as const;
     openReview({ ...review, request, notes: [t('history.past.removes', named)] });
   } else {
     const edits = [{ key: path, value: { revision } }];
-    openReview({ ...review, request: { kind: 'edit', as: 'restore', connection, edits, collisions: 'stop' } });
+    openReview({
+      ...review,
+      request: { kind: 'edit', as: 'restore', connection, edits, collisions: 'stop' },
+    });
   }
 }

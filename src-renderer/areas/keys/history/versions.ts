@@ -32,7 +32,10 @@ export function useVersions(connection: ConnectionRef, key: Uint8Array) {
     // The next version tells where this one is, which saves a search.
     const next = known.get(idOf(created, version + 1));
     const place = { created, version, upTo: next ? String(BigInt(next.revision) - 1n) : upTo };
-    const found = await engine.history.versions({ connection, key, ...place, count }, { signal: abort.signal });
+    const found = await engine.history.versions(
+      { connection, key, ...place, count },
+      { signal: abort.signal },
+    );
     if (known.size > MAX_KNOWN) known.clear();
     for (const each of found) known.set(idOf(created, each.version), each);
   }
@@ -42,7 +45,9 @@ export function useVersions(connection: ConnectionRef, key: Uint8Array) {
       const missing = drawn.filter((row) => !peek(row));
       const [first] = missing;
       if (!first) return;
-      const run = missing.filter((row, at) => row.created === first.created && row.version === first.version - at);
+      const run = missing.filter(
+        (row, at) => row.created === first.created && row.version === first.version - at,
+      );
       await read(first, Math.min(run.length, MAX_VERSIONS));
     }
   }

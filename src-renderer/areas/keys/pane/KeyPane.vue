@@ -203,7 +203,13 @@ defineExpose({ focus });
     </p>
     <!-- An unsaved edit is there to read even while its key cannot be read. -->
     <template v-if="state.kind !== 'unread' || draft">
-      <KeyMetadata :of="known" :size="size" :renewed="open.renewed.value" :gone="state.kind === 'absent'" @history="shownTab.tab = 'history'" />
+      <KeyMetadata
+        :of="known"
+        :size="size"
+        :renewed="open.renewed.value"
+        :gone="state.kind === 'absent'"
+        @history="shownTab.tab = 'history'"
+      />
       <KeyChanged
         :state="state"
         :draft="draft"
@@ -229,48 +235,55 @@ defineExpose({ focus });
         :error="open.saveError.value"
         :when="t('keys.key.lastSave')"
       />
-      <UiTabs v-model="shownTab.tab" :class="shownTab.tab === 'value' ? 'min-h-54!' : 'min-h-96!'" :tabs="tabs" :label="t('history.tabs.label')">
-<template #value><div class="flex h-full flex-col pt-2">
-      <ValueEditor
-        v-if="view.now.value || draft"
-        ref="editor"
-        :shown="shown"
-        :mode="mode"
-        :label="t('keys.value.label', { key: name })"
-        :readonly="readonly"
-        :editor-key="`${name} ${steps.join()} ${view.isMasked.value}`"
-        :revision="base?.modRevision"
-        :generated="steps.length > 0 && Boolean(view.now.value?.language)"
-        :error="open.misfit.value"
-        @mode="open.setMode"
-        @text="open.type"
-        @paste="open.load($event, base)"
+      <UiTabs
+        v-model="shownTab.tab"
+        :class="shownTab.tab === 'value' ? 'min-h-54!' : 'min-h-96!'"
+        :tabs="tabs"
+        :label="t('history.tabs.label')"
       >
-        <template #formats>
-          <DraftCharsets :draft="draft" @change="open.keep">
-            <FormatSteps :view="view" :is-edited="draft !== null" @mode="open.setMode" />
-          </DraftCharsets>
-        </template>
-        <template #notes><FormatNotes :view="view" :is-edited="draft !== null" /></template>
-        <UiIconButton
-          v-if="draft"
-          :disabled="view.isMasked.value"
-          :icon="FileDiff"
-          :label="t('values.changes.open')"
-          @click="reviewing = true"
-        />
-        <ValueFiles v-else :view="view" @load="open.load" />
-        <UiIconButton
-          v-if="bytes"
-          :icon="Copy"
-          :label="t('keys.key.copyValue')"
-          @click="draft ? copyDraft(draft) : copyValue(bytes, base?.value)"
-        />
-      </ValueEditor>
-      <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
-</div></template>
-<template #history><KeyHistory :connection="presentOf(connection)" :path="path" /></template>
-</UiTabs>
+        <template #value
+          ><div class="flex h-full flex-col pt-2">
+            <ValueEditor
+              v-if="view.now.value || draft"
+              ref="editor"
+              :shown="shown"
+              :mode="mode"
+              :label="t('keys.value.label', { key: name })"
+              :readonly="readonly"
+              :editor-key="`${name} ${steps.join()} ${view.isMasked.value}`"
+              :revision="base?.modRevision"
+              :generated="steps.length > 0 && Boolean(view.now.value?.language)"
+              :error="open.misfit.value"
+              @mode="open.setMode"
+              @text="open.type"
+              @paste="open.load($event, base)"
+            >
+              <template #formats>
+                <DraftCharsets :draft="draft" @change="open.keep">
+                  <FormatSteps :view="view" :is-edited="draft !== null" @mode="open.setMode" />
+                </DraftCharsets>
+              </template>
+              <template #notes><FormatNotes :view="view" :is-edited="draft !== null" /></template>
+              <UiIconButton
+                v-if="draft"
+                :disabled="view.isMasked.value"
+                :icon="FileDiff"
+                :label="t('values.changes.open')"
+                @click="reviewing = true"
+              />
+              <ValueFiles v-else :view="view" @load="open.load" />
+              <UiIconButton
+                v-if="bytes"
+                :icon="Copy"
+                :label="t('keys.key.copyValue')"
+                @click="draft ? copyDraft(draft) : copyValue(bytes, base?.value)"
+              />
+            </ValueEditor>
+            <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
+          </div></template
+        >
+        <template #history><KeyHistory :connection="presentOf(connection)" :path="path" /></template>
+      </UiTabs>
     </template>
     <template v-if="question && draft">
       <InvalidText v-if="'problem' in question" :problem="question.problem" @answer="question.answer" />

@@ -120,9 +120,7 @@ const title = computed(() => t(`watch.details.valueOf.${event.change}`));
     </p>
     <div v-if="unasked" class="flex shrink-0 items-center gap-2 px-3 pb-1">
       <p class="min-w-0 text-xs text-ink-muted">{{ stoppedText(unasked) }}</p>
-      <UiButton size="sm" :busy="isFetching" @click="showAnyway">{{
-        t('values.showAnyway')
-      }}</UiButton>
+      <UiButton size="sm" :busy="isFetching" @click="showAnyway">{{ t('values.showAnyway') }}</UiButton>
     </div>
     <div v-if="value && latest && (previous || !event.previous)" class="min-h-0 flex-1 px-1.5 pb-1.5">
       <UiDiff

@@ -32,7 +32,11 @@ interface Undo extends ReadFrom {
 }
 
 /** Reviews undoing all that the transaction of a row changed. A log that may lack some of it is completed by etcd. */
-export async function undoTransaction(connection: ConnectionRef, watch: string, row: EventRow): Promise<void> {
+export async function undoTransaction(
+  connection: ConnectionRef,
+  watch: string,
+  row: EventRow,
+): Promise<void> {
   const logged = await engine.watch.undoEdits({ watch, seq: row.seq });
   if (!logged) {
     showToast({ tone: 'warn', title: t('watch.details.gone') });
