@@ -17,6 +17,7 @@ import { patternsArea } from './patterns/area';
 import type { Area, OpenArea } from './rpc/area';
 import { type Implementer, implementer } from './rpc/implementer';
 import { settingsArea } from './settings/area';
+import { sourcesArea } from './sources/area';
 import { terminalArea } from './terminal/area';
 import { toolchainArea } from './toolchain/area';
 import { valuesArea } from './values/area';
@@ -34,6 +35,7 @@ const areas = {
   members: membersArea,
   logs: logsArea,
   keys: keysArea,
+  sources: sourcesArea,
   changes: changesArea,
   history: historyArea,
   txn: txnArea,

@@ -19,6 +19,7 @@ import { LocalClusters } from './local/local-clusters';
 import { localShells } from './local/shell';
 import { Patterns } from './patterns/patterns';
 import type { SettingsStore } from './settings/settings';
+import { Sources } from './sources/sources';
 import { Recordings } from './timeline/recordings';
 import { Timelines } from './timeline/timelines';
 import { Toolchain } from './toolchain/toolchain';
@@ -49,6 +50,7 @@ export interface EngineServices extends ServicesOptions {
   readonly connections: Connections;
   readonly values: Values;
   readonly bindings: Bindings;
+  readonly sources: Sources;
   readonly timelines: Timelines;
   readonly recordings: Recordings;
   readonly workloads: Workloads;
@@ -105,6 +107,7 @@ export async function openServices(
   );
   const connections = new Connections(localConnections(clusters, clients, toolchain), remotes);
   const bindings = new Bindings(dataFolder, (to) => connections.has(to), log);
+  const sources = parts.add(await Sources.open(join(dataFolder, 'transfer'), connections));
   const timelines = parts.add(new Timelines(clusters, connections));
   return {
     ...options,
@@ -116,6 +119,7 @@ export async function openServices(
     connections,
     values: parts.add(new Values({ launcher, messageOf: (to, key) => bindings.messageOf(to, key) })),
     bindings,
+    sources,
     timelines,
     workloads: parts.add(openWorkloads({ ...options, connections, clusters, timelines })),
     patterns: parts.add(

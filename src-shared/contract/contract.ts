@@ -13,6 +13,7 @@ import { logs } from './logs';
 import { members } from './members';
 import { patterns } from './patterns';
 import { settings } from './settings';
+import { sources } from './sources';
 import { terminal } from './terminal';
 import { toolchain } from './toolchain';
 import { values } from './values';
@@ -30,6 +31,7 @@ export const contract = {
   members,
   logs,
   keys,
+  sources,
   changes,
   history,
   txn,

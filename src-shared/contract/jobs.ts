@@ -3,7 +3,7 @@ import { live, procedure } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue, type FailureValue } from './base/failures';
 import { changesJobs } from './changes';
-import { historyJobs } from './history';
+import { sourcesJobs } from './sources';
 import { contentsJobs } from './contents';
 import { keysJobs } from './keys';
 import { leasesJobs } from './leases';
@@ -26,7 +26,7 @@ export const jobKinds = {
   ...keysJobs,
   ...contentsJobs,
   ...changesJobs,
-  ...historyJobs,
+  ...sourcesJobs,
   ...leasesJobs,
   ...searchJobs,
 } as const satisfies Readonly<Record<string, KindOfJob>>;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { asBuffer } from '../../base/bytes/buffer';
 import type { Entry } from '../../base/bytes/entry';
+import { toBase64 } from './base64';
 import { bytesOfBase64 } from './fields';
 import type { ExportInput, FileEntry, FileInput } from './format';
 import { jsonValues } from './json-stream';
@@ -9,8 +9,6 @@ import { piecesOf } from './write-text';
 /* The output of `etcdctl get -w json`. */
 
 const keyValue = v.object({ key: v.string(), value: v.optional(v.string()) });
-
-const toBase64 = (bytes: Uint8Array) => asBuffer(bytes).toString('base64');
 
 /** Unlike etcdctl, it writes an empty value out, so that the file differs from one made with `--keys-only`. */
 export async function* writeEtcdctlJson(input: ExportInput): AsyncGenerator<string> {

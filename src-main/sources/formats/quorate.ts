@@ -3,6 +3,7 @@ import { asBuffer } from '../../base/bytes/buffer';
 import type { Entry } from '../../base/bytes/entry';
 import { Failure } from '../../base/failure';
 import { hexId } from '../../etcd/ids';
+import { toBase64 } from './base64';
 import { bytesOfBase64, bytesOfText } from './fields';
 import type { ExportInput, FileEntry, FileInput } from './format';
 import { piecesOf } from './write-text';
@@ -30,9 +31,7 @@ function lineOf({ key, value, lease }: Entry): string {
 
 function field(name: string, bytes: Uint8Array): string {
   const text = asBuffer(bytes).toString();
-  return NOT_TEXT.test(text)
-    ? `"${name}Base64":"${asBuffer(bytes).toString('base64')}"`
-    : `"${name}":${JSON.stringify(text)}`;
+  return NOT_TEXT.test(text) ? `"${name}Base64":"${toBase64(bytes)}"` : `"${name}":${JSON.stringify(text)}`;
 }
 
 export async function* readQuorate(input: FileInput): AsyncGenerator<FileEntry[]> {

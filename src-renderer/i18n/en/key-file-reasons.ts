@@ -8,18 +8,19 @@ export const damage = {
   noValues: 'it has no values, as after --keys-only or --count-only',
   emptyKey: 'the key is empty',
   tooLong: 'it is too long',
-  tooMany: 'the file has too many entries',
-  tooDeep: 'it is nested too deeply',
-  documents: 'a second YAML document begins here',
-  tag: 'it has a YAML tag that only its own program understands',
+  tooMany: 'the file has too many entries for this format',
+  tooDeep: 'it nests deeper than 100 levels',
+  documents: 'a second YAML document begins, but a file can hold only one',
+  tag: 'it has a YAML tag, such as !Ref, that only its own program understands',
   header: 'no row names the columns Key and Value',
-  columns: 'the row has more or fewer cells than the header',
-  quotes: 'a quote is not closed, or stands inside a cell',
+  columns: 'the row has more or fewer cells than the header; put a value with a delimiter in double quotes',
+  quotes:
+    'a quote is not closed, or stands inside a cell; put the cell in double quotes, and double the quotes inside it',
 };
 
 export const unfit = {
   keyNotText: 'the key is not text',
   valueNotText: 'its value is not text',
-  keyAndFolder: 'it has the same name as a folder',
+  keyAndFolder: 'it has the name of the exported folder itself',
   keyTooLong: 'the key is too long',
 };

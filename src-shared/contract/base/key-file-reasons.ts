@@ -10,6 +10,8 @@ export const damageReasons = [
   'cut',
   /** etcdctl wrote only the first keys (`"more":true`). */
   'more',
+  /** etcdctl wrote it with `--keys-only` or `--count-only`. */
+  'noValues',
   'emptyKey',
   /** A line or an entry is beyond the limit. */
   'tooLong',
