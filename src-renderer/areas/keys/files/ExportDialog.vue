@@ -23,7 +23,6 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import { withMarks } from '../../../values/key-text';
 import { formatNumber, shortenedToEnd } from '../../../words/format';
 import { useAnswer } from './answer';
-import { announceWhenDone } from './export-job';
 
 /** Asks for the format and about secrets, starts the export, and shows it until it is done. */
 const { source } = defineProps<{ connection: ConnectionRef; source: ConnectionSource }>();
@@ -40,7 +39,9 @@ const counted = useAnswer(
 /** Looking for secrets reads every value, which would nearly double the time of a large export. So that one always asks. */
 const MAX_CHECKED = 20_000;
 const isLarge = computed(() => (counted.answer.value?.count ?? 0) > MAX_CHECKED);
-const atRevision = computed(() => counted.answer.value && { ...source, revision: counted.answer.value.revision });
+const atRevision = computed(
+  () => counted.answer.value && { ...source, revision: counted.answer.value.revision },
+);
 const secret = useAnswer(
   () => (atRevision.value && !isLarge.value ? { source: atRevision.value } : null),
   (input, signal) => engine.sources.findSecret(input, { signal }),
@@ -53,7 +54,11 @@ const description = computed(() => {
   const { count, revision } = counted.answer.value;
   const what = source.selection ? 'selected' : source.prefix.length > 0 ? 'folder' : 'cluster';
   const prefix = withMarks(shortenedToEnd(toText(source.prefix)));
-  return t(`transfer.export.${what}`, { n: formatNumber(count), prefix, revision: formatNumber(revision) }, count);
+  return t(
+    `transfer.export.${what}`,
+    { n: formatNumber(count), prefix, revision: formatNumber(revision) },
+    count,
+  );
 });
 const secretsLabel = computed(() =>
   secret.answer.value
@@ -75,7 +80,9 @@ function fileName(): string {
 const jobs = useJobs();
 const started = ref<string | null>(null);
 const job = computed(() => jobs.find(started.value));
-const isRunning = computed(() => started.value !== null && (job.value?.status.state ?? 'running') === 'running');
+const isRunning = computed(
+  () => started.value !== null && (job.value?.status.state ?? 'running') === 'running',
+);
 const { busy, error, attempt } = useAttempt();
 
 function submit(): Promise<void> {
@@ -88,7 +95,6 @@ function submit(): Promise<void> {
       secrets: asksAboutSecrets.value && form.secrets === 'mask' ? ('mask' as const) : ('include' as const),
     };
     started.value = await exportToFile(request, fileName());
-    if (started.value !== null) announceWhenDone(started.value);
   });
 }
 
@@ -106,8 +112,14 @@ watch(job, (now) => {
 <template>
   <UiDialog v-model:open="open" :title="t('transfer.export.title')" :description="description">
     <form :id="formId" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
-      <p v-if="counted.answer.value?.isPartial" class="text-sm text-warn">{{ t('transfer.export.partial') }}</p>
-      <UiField v-slot="{ id }" :label="t('transfer.formatLabel')" :hint="t(`transfer.export.hint.${form.format}`)">
+      <p v-if="counted.answer.value?.isPartial" class="text-sm text-warn">
+        {{ t('transfer.export.partial') }}
+      </p>
+      <UiField
+        v-slot="{ id }"
+        :label="t('transfer.formatLabel')"
+        :hint="t(`transfer.export.hint.${form.format}`)"
+      >
         <UiSelect
           :id="id"
           v-bind="choice(form, 'format', exportFormats, (format) => t(`transfer.format.${format}`))"
@@ -115,7 +127,13 @@ watch(job, (now) => {
         />
       </UiField>
       <UiField v-if="isNested" v-slot="field" class="w-24" :label="t('transfer.options.separator')">
-        <UiTextInput v-bind="field" v-model="form.separator" mono placeholder="/" :maxlength="MAX_SEPARATOR" />
+        <UiTextInput
+          v-bind="field"
+          v-model="form.separator"
+          mono
+          placeholder="/"
+          :maxlength="MAX_SEPARATOR"
+        />
       </UiField>
       <UiRadios
         v-if="asksAboutSecrets"
@@ -135,8 +153,12 @@ watch(job, (now) => {
       <JobMeter v-if="job" :job="job" />
     </form>
     <template #footer>
-      <UiButton v-if="job" class="mr-auto" @click="jobs.cancel(job.id)">{{ t('transfer.export.stop') }}</UiButton>
-      <UiButton @click="open = false">{{ t(isRunning ? 'transfer.export.background' : 'ui.cancel') }}</UiButton>
+      <UiButton v-if="job" class="mr-auto" @click="jobs.cancel(job.id)">{{
+        t('transfer.export.stop')
+      }}</UiButton>
+      <UiButton @click="open = false">{{
+        t(isRunning ? 'transfer.export.background' : 'ui.cancel')
+      }}</UiButton>
       <UiButton variant="primary" type="submit" :form="formId" :disabled="!isReady" :busy="busy || isRunning">
         {{ t('transfer.export.submit') }}
       </UiButton>

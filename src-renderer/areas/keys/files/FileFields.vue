@@ -18,13 +18,17 @@ const emit = defineEmits<{ chosen: [file: ChosenFile | null] }>();
 const { file, format, options, size, isUnknown, isReading, error, chosen, choose } = useFileChoice(dropped);
 watch(chosen, (now) => emit('chosen', now));
 
-const formats = computed(() => importFormats.map((value) => ({ value, label: t(`transfer.format.${value}`) })));
+const formats = computed(() =>
+  importFormats.map((value) => ({ value, label: t(`transfer.format.${value}`) })),
+);
 const status = computed(() => {
   if (isReading.value) return t('transfer.file.reading');
   if (!chosen.value) return '';
   const { keys, skipped } = chosen.value.summary;
   const holds = t('transfer.file.keys', { n: formatNumber(keys) }, keys);
-  return skipped > 0 ? `${holds} ${t('transfer.file.skipped', { n: formatNumber(skipped) }, skipped)}` : holds;
+  return skipped > 0
+    ? `${holds} ${t('transfer.file.skipped', { n: formatNumber(skipped) }, skipped)}`
+    : holds;
 });
 
 function setFormat(name: string): void {

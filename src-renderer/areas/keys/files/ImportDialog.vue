@@ -51,7 +51,9 @@ function onChosen(file: ChosenFile | null): void {
   lastPath = file.source.file.path;
 }
 
-const showsFrom = computed(() => !suggested.value.isConfig || fromField.value !== '' || 'from' in typed.value);
+const showsFrom = computed(
+  () => !suggested.value.isConfig || fromField.value !== '' || 'from' in typed.value,
+);
 
 function mistakeIn(parsed: typeof from.value): string | null {
   return parsed.ok ? null : t('keys.create.escape', { found: parsed.found, position: parsed.at + 1 });
@@ -126,7 +128,9 @@ function submit(): void {
         class="wrap-anywhere"
         :label="t('transfer.import.remove')"
         :hint="
-          toField === '' ? t('transfer.import.removeAll') : t('transfer.import.removeUnder', { prefix: toField })
+          toField === ''
+            ? t('transfer.import.removeAll')
+            : t('transfer.import.removeUnder', { prefix: toField })
         "
       />
     </form>
