@@ -6,6 +6,7 @@ import type { ListWindow } from '../rpc/list';
 import { useElementSize } from '../ui/element-size';
 import { fittingColumns, gridOf } from '../ui/list/columns';
 import { useRowMenu } from '../ui/list/row-menu';
+import type { RowSelection } from '../ui/list/row-selection';
 import UiListHeader from '../ui/list/UiListHeader.vue';
 import UiVirtualList from '../ui/list/UiVirtualList.vue';
 import type { MenuItem } from '../ui/overlays/menu';
@@ -30,6 +31,7 @@ const {
   cellOf,
   copyRow,
   menuOf = () => [],
+  picked,
   rowHeight = 22,
   role = 'listbox',
   follow,
@@ -42,6 +44,15 @@ const {
   copyRow: (row: R) => unknown;
   /** What can be done with a row. */
   menuOf?: ((row: R) => readonly MenuItem[]) | undefined;
+  /** The selection, where the owner keeps it. */
+  picked?:
+    | (RowSelection & {
+        /** What can be done with it. */
+        readonly menu: () => readonly MenuItem[];
+        /** The first of its rows in this list. */
+        readonly read: (max: number) => Promise<readonly R[]>;
+      })
+    | undefined;
   /** Px, at most 24. */
   rowHeight?: number | undefined;
   /** `grid` when there are buttons in its rows. */
@@ -68,14 +79,26 @@ const grid = computed(() => gridOf(shown.value, columns.look.value));
 
 const selection = () => lines.value?.selection() ?? { from: 0, to: 0 };
 
+const textOf = (form: CopyForm, rows: readonly R[]) =>
+  copied(form, { columns: shown.value, rows: rows.map((row) => shown.value.map(({ id }) => cellOf(row, id))) });
+
 async function copyRows(form: CopyForm, rows: readonly R[], wanted = rows.length): Promise<void> {
-  const cells = rows.map((row) => shown.value.map(({ id }) => cellOf(row, id)));
-  const text = copied(form, { columns: shown.value, rows: cells });
   const named = { n: formatNumber(rows.length), of: formatNumber(wanted) };
   await copyAnnounced(
-    text,
+    textOf(form, rows),
     t(rows.length === wanted ? 'ui.rows.copied' : 'ui.rows.copiedSome', named, rows.length),
   );
+}
+
+async function copyPicked(form: CopyForm): Promise<void> {
+  try {
+    const rows = (await picked?.read(MAX_COPIED + 1)) ?? [];
+    const first = t('ui.rows.copiedFirst', { n: formatNumber(MAX_COPIED) });
+    if (rows.length > MAX_COPIED) await copyAnnounced(textOf(form, rows.slice(0, MAX_COPIED)), first);
+    else if (rows.length > 0) await copyRows(form, rows);
+  } catch (error) {
+    announceFailure(error);
+  }
 }
 
 async function copyRange(form: CopyForm, from: number, to: number): Promise<void> {
@@ -96,12 +119,15 @@ function copyMenu(index: number, row: R): readonly MenuItem[] {
     else if (now.to - now.from === count) void copyRange(form, now.from, now.to);
     else showToast({ tone: 'warn', title: t('ui.rows.moved') });
   }
+  return copyItems((form) => t(`ui.rows.${form}`, { n: formatNumber(count) }, count), copy);
+}
+function copyItems(labelOf: (form: CopyForm) => string, copy: (form: CopyForm) => unknown): readonly MenuItem[] {
   return copyForms.map((form) => ({
     kind: 'item',
     id: `copy ${form}`,
-    label: t(`ui.rows.${form}`, { n: formatNumber(count) }, count),
+    label: labelOf(form),
     icon: form === 'text' ? Copy : undefined,
-    run: () => copy(form),
+    run: () => void copy(form),
   }));
 }
 const menu = useRowMenu(
@@ -109,9 +135,10 @@ const menu = useRowMenu(
   (index) => {
     const row = list.peek(index);
     if (row === undefined) return null;
-    const copies = copyMenu(index, row);
+    const several = picked?.has(index) ? picked : null;
+    const copies = several ? copyItems((form) => t(`ui.rows.selected.${form}`), copyPicked) : copyMenu(index, row);
     return () => {
-      const own = menuOf(row);
+      const own = several ? several.menu() : menuOf(row);
       return [...own, ...(own.length > 0 ? [{ kind: 'separator' } as const] : []), ...copies];
     };
   },
@@ -121,10 +148,12 @@ const menu = useRowMenu(
 /** Copying selected text works as everywhere. */
 function onCopy(event: ClipboardEvent): void {
   const { from, to } = selection();
-  if (String(document.getSelection()) !== '' || to === from) return;
+  const isPicked = picked?.isEmpty() === false;
+  if (String(document.getSelection()) !== '' || (to === from && !isPicked)) return;
   event.preventDefault();
   const row = list.peek(from);
-  if (to - from > 1) void copyRange('text', from, to);
+  if (isPicked) void copyPicked('text');
+  else if (to - from > 1) void copyRange('text', from, to);
   else if (row !== undefined) copyRow(row);
 }
 
@@ -152,7 +181,8 @@ defineExpose({
         <UiVirtualList
           ref="lines"
           v-model:active="active"
-          several
+          :several="!picked"
+          :picked="picked"
           class="[scrollbar-gutter:stable]"
           :length="list.length.value"
           :dropped="list.dropped.value"

@@ -21,6 +21,8 @@ import GoToKey from './search/GoToKey.vue';
 import SearchPane from './search/SearchPane.vue';
 import { kindOfKey } from './view/paths';
 import { useSearches } from './search/queries/search';
+import { provideSelection } from './selection/selection';
+import SelectionBar from './selection/SelectionBar.vue';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
 import { useKeyActions } from './actions/key-actions';
 import { DEFAULT_WIDTH, useTreeWidth } from './tree/tree-width';
@@ -47,7 +49,13 @@ const panel = useTemplateRef<{
 }>('panel');
 const pane = useTemplateRef<{ readonly focus: () => void }>('pane');
 const selection = computed(() => view.selection.value);
+const picked = provideSelection(connection, view, () => panel.value?.tree ?? null);
 
+function clearPicks(): void {
+  const { picks } = view;
+  picks.value = null;
+  panel.value?.focus();
+}
 function show(next: Selection | null): void {
   view.select(next);
 }
@@ -152,7 +160,8 @@ registerCommands(() => {
 </script>
 
 <template>
-  <ImportDrop class="flex h-full min-w-0">
+  <ImportDrop class="flex h-full min-w-0 flex-col">
+<div class="flex min-h-0 flex-1">
     <div id="keys-tree" class="shrink-0 border-r border-line" :style="{ width: `${width}px` }">
       <KeyTreePanel
         ref="panel"
@@ -188,6 +197,7 @@ registerCommands(() => {
         v-if="search.isOpen"
         :class="{ 'border-b border-line-strong': selection }"
         :connection="connection"
+        :view="view"
         :tree-error="panel?.error"
         @open="(path) => show({ kind: 'key', path })"
         @reveal="reveal"
@@ -207,6 +217,7 @@ registerCommands(() => {
           :key="panel.tree"
           class="border-t border-line pt-2"
           :connection="connection"
+          :view="view"
           :tree="panel.tree"
           :path="selection.path"
           :shown-error="panel.error"
@@ -217,6 +228,7 @@ registerCommands(() => {
         v-else-if="selection"
         :key="`folder ${toText(selection.path)}`"
         :connection="connection"
+        :view="view"
         :tree="panel?.tree ?? null"
         :path="selection.path"
         :tree-error="panel?.error"
@@ -231,6 +243,13 @@ registerCommands(() => {
       />
       <StoreNotice :connection="connection" @dismissed="panel?.focus()" />
     </div>
+</div>
+    <SelectionBar
+      v-if="view.picks.value || view.isPicking.value"
+      :selection="picked"
+      :is-picking="view.isPicking.value"
+      @clear="clearPicks"
+    />
     <GoToKey :connection="connection" :selection="selection" @open="(path) => goTo({ kind: 'key', path })" />
     <KeyDialogs :connection="connection" :view="view" @created="onCreated" @removed="onRemoved" />
   </ImportDrop>

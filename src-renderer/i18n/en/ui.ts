@@ -57,6 +57,12 @@ export default {
     json: 'Copy row as JSON | Copy {n} rows as JSON',
     copied: 'Row copied as shown | {n} rows copied as shown',
     moved: 'Nothing was copied, because the list changed. Select the rows again.',
+    selected: {
+      text: 'Copy selected rows as text',
+      csv: 'Copy selected rows as CSV',
+      json: 'Copy selected rows as JSON',
+    },
+    copiedFirst: 'The first {n} rows copied',
     copiedSome: 'One row copied, of {of} | {n} rows copied, of {of}',
   },
   diff: {

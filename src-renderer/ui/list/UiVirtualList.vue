@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, onBeforeUnmount, onMounted, ref, useId, useTemplateRef, watch } from 'vue';
 import { rowIndexOf } from './row-index';
+import { hasMod, isSelecting, type RowSelection, selectByClick, selectByKey, selectByMove } from './row-selection';
 import {
   clampOffset,
   contentHeight,
@@ -26,6 +27,7 @@ import {
  * emit `choose`, and a character that is typed emits `type` before it is written anywhere.
  *
  * With `several`, rows are selected up to the active one by Shift, and all by Ctrl+A; `selection` tells which.
+ * With `picked`, the owner keeps the selection, and Ctrl also adds and removes single rows.
  *
  * A `tree` is the same list with tree roles: `attributes` describes each row (its level, whether it is
  * expanded). A `grid` is for rows with links or buttons in them, which an option of a list cannot have.
@@ -39,6 +41,7 @@ const {
   attributes,
   chosen = () => true,
   several,
+  picked,
   follow,
 } = defineProps<{
   length: number;
@@ -53,6 +56,7 @@ const {
   /** Whether the active row is selected; if not, it is only outlined while the keyboard is in the list. */
   chosen?: ((index: number) => boolean) | undefined;
   several?: boolean | undefined;
+  picked?: RowSelection | undefined;
   /** Not a model, which would also turn on in a list whose owner did not bind it. */
   follow?: boolean | undefined;
 }>();
@@ -90,11 +94,14 @@ watch(active, (now) => {
 const extending = ({ shiftKey }: KeyboardEvent | MouseEvent) =>
   several && shiftKey ? (anchor.value ?? active.value) : null;
 
+const isMarked = (index: number) =>
+  picked && !picked.isEmpty() ? picked.has(index) : isSelected(index) && chosen(index);
+
 function rowClass(index: number): string {
-  if (!isSelected(index)) return 'hover:bg-hover';
-  return chosen(index)
-    ? 'bg-accent/10 shadow-[inset_2px_0_var(--accent)]'
-    : 'hover:bg-hover outline-accent -outline-offset-1 group-focus-visible/list:outline';
+  const focus = 'outline-accent -outline-offset-1 group-focus-visible/list:outline';
+  if (!isMarked(index)) return isSelected(index) ? `hover:bg-hover ${focus}` : 'hover:bg-hover';
+  const mark = 'bg-accent/10 shadow-[inset_2px_0_var(--accent)]';
+  return index === active.value && picked?.isEmpty() === false ? `${mark} ${focus}` : mark;
 }
 
 const id = useId();
@@ -158,19 +165,24 @@ function onWheel(event: WheelEvent): void {
 }
 
 function onKeydown(event: KeyboardEvent): void {
-  if ((event.ctrlKey || event.metaKey) && event.key === 'a' && several && length > 0) {
+  if (picked && selectByKey(picked, active.value, event)) {
+    event.preventDefault();
+    return;
+  }
+  if (hasMod(event) && event.key === 'a' && several && length > 0) {
     event.preventDefault();
     activate(length - 1, 0);
   }
-  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const row = rowAfterKey(event.key, active.value, list.value);
+  if (event.altKey || (hasMod(event) && (!picked || row === null))) return;
   if (event.key === 'Enter' && active.value !== null) {
     if (!isOnButton(event)) emit('choose', active.value);
     return;
   }
   if (event.key.length === 1 && event.key !== ' ') emit('type');
-  const row = rowAfterKey(event.key, active.value, list.value);
   if (row === null) return;
   event.preventDefault();
+  if (picked) selectByMove(picked, row, event);
   activate(row, extending(event));
   moveTo(offsetShowing(row, offset.value, list.value));
   setFollow(row === length - 1 && atEnd());
@@ -186,12 +198,13 @@ function onClick(event: MouseEvent): void {
   if (row === null) return;
   const from = extending(event);
   // Shift also makes the browser select text, which Ctrl+C would copy in place of the rows.
-  if (from !== null && from !== row) document.getSelection()?.removeAllRanges();
+  if ((from !== null && from !== row) || (picked && event.shiftKey)) document.getSelection()?.removeAllRanges();
+  if (picked) selectByClick(picked, row, event);
   activate(row, from);
 }
 
 function onDblclick(event: MouseEvent): void {
-  const row = isOnButton(event) ? null : rowIndexOf(event);
+  const row = isOnButton(event) || (picked && isSelecting(event)) ? null : rowIndexOf(event);
   if (row !== null) emit('choose', row);
 }
 
@@ -259,7 +272,7 @@ onBeforeUnmount(() => observer?.disconnect());
     v-bind="role === 'listbox' ? {} : { role }"
     tabindex="0"
     :aria-label="label"
-    :aria-multiselectable="several || undefined"
+    :aria-multiselectable="several || picked !== undefined || undefined"
     :aria-rowcount="role === 'grid' ? length : undefined"
     :aria-activedescendant="activeId"
     @scroll.passive="onScroll"
@@ -277,7 +290,7 @@ onBeforeUnmount(() => observer?.disconnect());
         v-for="(index, at) in indexes"
         :id="`${id}-${index + dropped}`"
         :key="(slots.first + at) % indexes.length"
-        :aria-selected="isSelected(index) && chosen(index)"
+        :aria-selected="isMarked(index)"
         v-bind="place(index)"
         :style="{ height: `${rowHeight}px` }"
         :class="rowClass(index)"

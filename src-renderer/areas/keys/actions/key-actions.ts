@@ -8,6 +8,7 @@ import {
   FileOutput,
   FileCode,
   FolderX,
+  TextCursorInput,
   Pencil,
   Plus,
   RefreshCw,
@@ -16,6 +17,8 @@ import {
 } from '@lucide/vue';
 import { keyForm } from '@shared/contract/etcdctl';
 import type { KeyValue } from '@shared/contract/keys';
+import type { ConnectionSource } from '@shared/contract/sources';
+import { defineAsyncComponent } from 'vue';
 import { t } from '../../../i18n/text';
 import { type Actions, useActions } from '../../../actions/use-actions';
 import { isSameConnection } from '../../../connection/choice';
@@ -35,6 +38,8 @@ import { prefixOf, tooLong } from '../view/paths';
 import { type Question, useKeys } from '../view/store';
 import { isFolder, isKey, type KeyAction, type KeySubject, SECTIONS } from '../view/subject';
 
+const MoveKeys = defineAsyncComponent(() => import('../move/MoveKeys.vue'));
+
 /** Actions that only some places offer for a path: the tree expands folders, an open key can be reloaded. */
 export interface KeyAbilities {
   readonly edit?: (subject: KeySubject) => void;
@@ -47,6 +52,8 @@ export interface KeyAbilities {
 interface KeyActions extends Actions<KeySubject> {
   /** The menu without the actions that the place has buttons for. */
   readonly menuWithout: (subject: KeySubject, shown: readonly string[]) => readonly MenuItem[];
+  /** Handles F2 and Delete on a row of a table. */
+  readonly onKeydown: (event: KeyboardEvent, subject: KeySubject) => void;
   /** The actions on all keys. */
   readonly ofAll: Actions<KeySubject>;
 }
@@ -89,16 +96,35 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
     }
   }
 
+  function askMove(subject: KeySubject): void {
+    const [connection, prefix] = [keys.connection, subject.path];
+    if (!connection) return;
+    const folder: ConnectionSource = { kind: 'connection', connection, prefix };
+    const key: ConnectionSource = { ...folder, selection: { kind: 'listed', keys: [prefix], folders: [] } };
+    keys.openDialog(MoveKeys, isFolder(subject) ? { of: 'folder', source: folder } : { of: 'key', source: key });
+  }
+
   const all: readonly KeyAction[] = [
     ...where(abilities.edit, {
       id: 'edit',
       section: 'open',
       title: () => t('keys.key.edit'),
       icon: Pencil,
-      shortcut: 'F2',
+      shortcut: 'F4',
       writes: true,
       applies: isKey,
     }),
+    {
+      id: 'move',
+      section: 'open',
+      title: () => t('selection.move.action'),
+      command: t('selection.move.command'),
+      icon: TextCursorInput,
+      shortcut: 'F2',
+      writes: true,
+      disabledReason: (subject) => (subject.exists || isFolder(subject) ? null : t('keys.key.isGone')),
+      run: askMove,
+    },
     {
       id: 'new',
       section: 'new',
@@ -278,6 +304,12 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
         subject,
         ids.filter((id) => !shown.includes(id)),
       ),
+    onKeydown(event, subject) {
+      if (event.key !== 'F2' && event.key !== 'Delete') return;
+      event.preventDefault();
+      const removal = isKey(subject) ? 'remove' : 'removeFolder';
+      actions.run(event.key === 'F2' ? 'move' : removal, subject);
+    },
     ofAll: useActions(
       'keys',
       ordered.flatMap(({ forAll, ...action }) =>

@@ -15,15 +15,18 @@ import LeasedCount from './LeasedCount.vue';
 import { useFolderCount } from './folder-count';
 import { useKeyActions } from '../actions/key-actions';
 import type { KeySubject } from '../view/subject';
+import type { KeysView } from '../view/view';
 
 /** A folder: its prefix, how many keys start with it, and the actions on all of them. */
 const {
   connection,
+  view,
   tree,
   path,
   treeError = null,
 } = defineProps<{
   connection: ConnectionRef;
+  view: KeysView;
   /** The name of the open tree; null while there is none. */
   tree: string | null;
   path: Uint8Array;
@@ -96,6 +99,7 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
       v-if="tree !== null"
       :key="tree"
       :connection="connection"
+      :view="view"
       :tree="tree"
       :path="path"
       :shown-error="treeError"

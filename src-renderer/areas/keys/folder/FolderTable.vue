@@ -16,15 +16,18 @@ import KeyText from '../../../values/KeyText.vue';
 import { formatNumber } from '../../../words/format';
 import { copyKey, copyPrefix } from '../actions/copy';
 import { useKeyActions } from '../actions/key-actions';
+import { usePickedRows } from '../selection/picked-rows';
 import type { KeySubject } from '../view/subject';
+import type { KeysView } from '../view/view';
 import { useValuePreviews } from '../preview/value-previews';
 import { useFolderColumns, useFolderLook } from './folder-columns';
 import { folderCell, type FolderEntry, useFolderRows } from './folder-rows';
 import FolderFields from './FolderFields.vue';
 
 /** What is directly in a folder: its folders and its keys with previews and chosen fields. Remounted for each tree. */
-const { connection, tree, path, shownError } = defineProps<{
+const { connection, view, tree, path, shownError } = defineProps<{
   connection: ConnectionRef;
+  view: KeysView;
   /** The name of the open tree. */
   tree: string;
   path: Uint8Array;
@@ -52,6 +55,8 @@ const columns = useFolderColumns(
 );
 const list = useFolderRows(connection, { tree, path }, () => sort.value, valuePreviews);
 const active = useFollowedRow(list, ({ row }) => toText(row.path));
+const pickedRows = usePickedRows(list.names, { view, active: () => active.value, folder: path });
+const picked = { ...pickedRows, read: async (max: number) => list.withPreviews(await pickedRows.read(max)) };
 const error = computed(() => {
   const own = list.sorting.value?.failure ?? valuePreviews.error.value;
   return repeats(own, shownError) ? null : own;
@@ -78,6 +83,10 @@ function open(index: number): void {
   const entry = list.peek(index);
   if (entry) emit('open', entry.row);
 }
+function onKeydown(event: KeyboardEvent): void {
+  const entry = active.value === null ? undefined : list.peek(active.value);
+  if (!picked.onKeydown(event) && entry) actions.onKeydown(event, subjectOf(entry));
+}
 </script>
 
 <template>
@@ -94,6 +103,8 @@ function open(index: number): void {
       :copy-row="copy"
       :menu-of="(entry) => actions.menu(subjectOf(entry))"
       :row-height="24"
+      :picked="picked"
+      @keydown="onKeydown"
       @choose="open"
     >
       <template #row="{ row: entry, columns: shown }">

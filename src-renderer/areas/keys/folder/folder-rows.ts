@@ -42,8 +42,27 @@ export function useFolderRows(
   const length = computed(() => list().length.value);
   const place = (index: number) => (sort()?.descending ? length.value - 1 - index : index);
 
+  /** The rows without their previews, which cost the cluster nothing. */
+  const names = {
+    length,
+    peek: (index: number) => list().peek(place(index)),
+    async read(from: number, to: number): Promise<readonly TreeRow[]> {
+      const end = Math.min(to, length.value);
+      if (end <= from) return [];
+      const [one, other] = [place(from), place(end - 1)];
+      const rows = await list().read(Math.min(one, other), Math.max(one, other) + 1);
+      return one > other ? [...rows].reverse() : rows;
+    },
+  };
+  async function withPreviews(rows: readonly TreeRow[]): Promise<readonly FolderEntry[]> {
+    const found = await valuePreviews.read(rows);
+    return rows.map((row, at) => ({ row, keyPreview: found[at] }));
+  }
+
   return {
     length,
+    names,
+    withPreviews,
     dropped: byName.dropped,
     /** null while the rows are in the order of their names. */
     sorting: sorting.state,
@@ -52,16 +71,10 @@ export function useFolderRows(
       return row && { row, keyPreview: valuePreviews.of(row) };
     },
     peek(index: number): FolderEntry | undefined {
-      const row = list().peek(place(index));
+      const row = names.peek(index);
       return row && { row, keyPreview: valuePreviews.known.value.get(toText(row.path)) };
     },
-    async read(from: number, to: number): Promise<readonly FolderEntry[]> {
-      const [one, other] = [place(from), place(to - 1)];
-      const rows = await list().read(Math.min(one, other), Math.max(one, other) + 1);
-      const found = await valuePreviews.read(rows);
-      const entries = rows.map((row, at) => ({ row, keyPreview: found[at] }));
-      return one > other ? entries.reverse() : entries;
-    },
+    read: async (from: number, to: number) => withPreviews(await names.read(from, to)),
   };
 }
 

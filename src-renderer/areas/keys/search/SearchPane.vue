@@ -10,14 +10,16 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiProgress from '../../../ui/UiProgress.vue';
 import { announceFailure } from '../../../words/announce';
+import type { KeysView } from '../view/view';
 import { formOf, useSearches } from './queries/search';
 import HitList from './HitList.vue';
 import SearchFields from './SearchFields.vue';
 import { summaryOf } from './words';
 
 /** The search over keys, values and metadata: its form, how far it is, and its hits. */
-const { connection, treeError = null } = defineProps<{
+const { connection, view, treeError = null } = defineProps<{
   connection: ConnectionRef;
+  view: KeysView;
   /** The failure that the tree shows, which this pane does not repeat. */
   treeError?: unknown;
 }>();
@@ -96,6 +98,8 @@ function close(): void {
     >
       <HitList
         ref="hits"
+        :key="search.state.id"
+        :view="view"
         class="absolute inset-0"
         :search="search.state.id"
         :state="state"

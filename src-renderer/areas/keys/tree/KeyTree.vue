@@ -6,6 +6,7 @@ import { t } from '../../../i18n/text';
 import { formatNumber } from '../../../words/format';
 import { rowIndexOf } from '../../../ui/list/row-index';
 import { useRowMenu } from '../../../ui/list/row-menu';
+import { isSelecting } from '../../../ui/list/row-selection';
 import UiVirtualList from '../../../ui/list/UiVirtualList.vue';
 import { showToast } from '../../../ui/overlays/toast';
 import UiContextMenu from '../../../ui/overlays/UiContextMenu.vue';
@@ -13,6 +14,7 @@ import { useCursor } from './cursor';
 import KeyTreeRow from './KeyTreeRow.vue';
 import { usePreviews } from '../preview/previews';
 import { useKeyActions } from '../actions/key-actions';
+import { usePickedRows } from '../selection/picked-rows';
 import { useKeys } from '../view/store';
 import type { KeyTreeWindow } from './tree';
 import { folderOf, startsWith } from './tree-row';
@@ -20,9 +22,9 @@ import type { KeysView } from '../view/view';
 import { withMarks } from '../../../values/key-text';
 
 /**
- * The tree, a window on the engine's. Arrows move, expand and collapse; Enter and a click show the row; F2
- * edits, Insert creates a key in the folder, Delete asks to delete; letters jump to the next row that starts
- * with them.
+ * The tree, a window on the engine's. Arrows move, expand and collapse; Enter and a click show the row; F4
+ * edits, F2 renames, Insert creates a key in the folder, Delete asks to delete; letters jump to the next row that starts
+ * with them. F2 and Delete act on the picked keys, if there are any.
  */
 const { tree, view } = defineProps<{ tree: KeyTreeWindow; view: KeysView }>();
 const emit = defineEmits<{
@@ -37,6 +39,7 @@ const keys = useKeys();
 const previewOf = usePreviews();
 const list = useTemplateRef<{ readonly reveal: (index: number) => void; readonly $el: unknown }>('list');
 const cursor = useCursor(tree, view.cursor);
+const picked = usePickedRows(tree, { view, active: () => cursor.active.value });
 
 const actions = useKeyActions({
   edit: ({ path }) => withRow(path, (row) => emit('edit', row)),
@@ -49,6 +52,7 @@ const menu = useRowMenu(
     const row = tree.peek(index);
     if (!row) return null;
     cursor.moveTo(index);
+    if (picked.has(index)) return picked.menu;
     return () => actions.menu({ kind: row.kind, path: row.path, exists: true });
   },
   (index) => list.value?.reveal(index),
@@ -114,6 +118,7 @@ function onClick(event: MouseEvent): void {
     toggle(index, row);
     return;
   }
+  if (isSelecting(event)) return;
   // A click on the folder already shown expands or collapses it; the second click of a double click is
   // ignored.
   if (row.kind === 'folder' && event.detail < 2 && (!row.expanded || isOpen(row))) toggle(index, row);
@@ -142,6 +147,7 @@ function onKeydown(event: KeyboardEvent): void {
     typeAhead(event.key, event.timeStamp);
     return;
   }
+  if (picked.onKeydown(event)) return;
   if (event.key === 'Insert') {
     event.preventDefault();
     emit('create');
@@ -168,6 +174,8 @@ function actionOf(key: string, index: number, row: TreeRow): (() => void) | null
         emit('open', row);
       };
     case 'F2':
+      return () => void actions.run('move', { kind: row.kind, path: row.path, exists: true });
+    case 'F4':
       return () => emit('edit', row);
     case 'Delete':
       return () => emit('remove', row);
@@ -219,6 +227,7 @@ defineExpose({ focus, reveal });
       role="tree"
       :active="cursor.active.value"
       :chosen="isChosen"
+      :picked="picked"
       :length="tree.length.value"
       :label="view.delimiter.value === '' ? t('keys.tree.list') : t('keys.tree.label')"
       :attributes="attributes"

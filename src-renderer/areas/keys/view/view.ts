@@ -7,6 +7,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import { Folders } from './folders';
 import { delimitersOf, delimitersProblem, storedSwitch, type Switch } from './grouping';
 import { tooLong } from './paths';
+import type { Picks } from './picks';
 
 /** What is shown beside the tree. */
 export interface Selection {
@@ -37,6 +38,10 @@ export interface KeysView {
   readonly selection: Readonly<ShallowRef<Selection | null>>;
   /** The open key as it was last read, to be shown while its cluster is stopped; null when it was not there. */
   readonly seen: ShallowRef<KeyValue | null>;
+  /** The keys that the user picked to act on together; null for none. Those of the tree end with its filter. */
+  readonly picks: ShallowRef<Picks | null>;
+  /** Whether the rows of a picked range are still being read. */
+  readonly isPicking: Ref<boolean>;
   /** The row with the keyboard focus, by its path. */
   readonly cursor: ShallowRef<Uint8Array | null>;
   /** Folders the user expanded, for the current delimiter. */
@@ -47,6 +52,10 @@ export interface KeysView {
   chooseCase(exact: boolean): void;
   /** Opens a path beside the tree, or says why it cannot be opened. */
   select(selection: Selection | null): void;
+  /** Asks the tree to show a path, as soon as it has it. */
+  reveal(path: Uint8Array): void;
+  /** The latest path of `reveal`. */
+  readonly revealed: Readonly<ShallowRef<Uint8Array | null>>;
   /** Searches for the text at once; an empty one ends the search. */
   search(text: string): void;
 }
@@ -85,6 +94,16 @@ export function createView(id: string): KeysView {
   });
 
   const selection = shallowRef<Selection | null>(null);
+  const revealed = shallowRef<Uint8Array | null>(null);
+  const picks = shallowRef<Picks | null>(null);
+  // A picked folder would stand for other keys than the user saw in it.
+  watch(
+    [filter, ignoresCase],
+    () => {
+      if (picks.value?.search === null) picks.value = null;
+    },
+    { flush: 'sync' },
+  );
 
   return {
     delimiter,
@@ -97,6 +116,8 @@ export function createView(id: string): KeysView {
     ignoresCase,
     matchCase,
     selection,
+    picks,
+    isPicking: ref(false),
     seen: shallowRef(null),
     cursor: shallowRef(null),
     folders,
@@ -110,6 +131,10 @@ export function createView(id: string): KeysView {
       const disabledReason = next && tooLong(next.path);
       if (disabledReason) showToast({ tone: 'warn', ...disabledReason });
       else selection.value = next;
+    },
+    revealed,
+    reveal(path) {
+      revealed.value = path;
     },
     search(text) {
       typed.value = text;
