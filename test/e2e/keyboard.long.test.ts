@@ -100,7 +100,7 @@ describe('by the keyboard alone', () => {
 
     await keyboard.press('Control+e');
     await until('the tree has the focus', () => hasFocus(page.getByRole('tree')));
-    await keyboard.press('End', 'F2');
+    await keyboard.press('End', 'F4');
     await until('the editor has the focus', () => hasFocus(keys.value));
     await keyboard.fill(keys.value, 'blue');
     await keyboard.press('Control+s');
@@ -222,7 +222,7 @@ describe('by the keyboard alone', () => {
   it('formatted JSON is edited by typing, from the first character on', async () => {
     await etcdctl('put', LOCK, '{"a":1}');
     await page.getByText('Formatted view; stored whitespace differs.').waitFor();
-    await keyboard.press('Control+e', 'F2');
+    await keyboard.press('Control+e', 'F4');
     await until('the editor has the focus', () => hasFocus(keys.value));
     await keyboard.press('Control+Home', 'ArrowDown', 'End', '2', '3', 'Control+s');
     await keys.saved();

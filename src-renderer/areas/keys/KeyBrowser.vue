@@ -3,7 +3,7 @@ import { KeyRound } from '@lucide/vue';
 import { bytesEqual, toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { computed, nextTick, useTemplateRef } from 'vue';
+import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { t, type TextsIn } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';
 import UiEmpty from '../../ui/UiEmpty.vue';
@@ -83,6 +83,7 @@ function reveal(path: Uint8Array): void {
   view.search('');
   void nextTick(() => panel.value?.reveal(path));
 }
+watch(view.revealed, (path) => path && panel.value?.reveal(path));
 function goTo(next: Selection): void {
   show(next);
   reveal(next.path);

@@ -1,6 +1,6 @@
 import { bytesEqual, toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
-import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
+import { enableAutoUnmount, flushPromises, mount, type VueWrapper } from '@vue/test-utils';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { computed, ref, shallowRef } from 'vue';
 import type { useConnection } from '../../../connection/current';
@@ -107,6 +107,9 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
+const selectedIn = (wrapper: Pick<VueWrapper, 'findAll'>) =>
+  wrapper.findAll('[aria-selected="true"]').map((each) => each.attributes('title'));
+
 async function show(tree = fakeTree()) {
   const told: string[] = [];
   const note = (what: string) => (each: TreeRow) => void told.push(`${what} ${toText(each.path)}`);
@@ -186,12 +189,44 @@ describe('the tree of keys, by the keyboard', () => {
     expect(active()).toBe('/app/db/, folder, 2 keys');
   });
 
-  it('Enter shows, F2 edits, Delete asks to delete, and Insert asks for a new key', async () => {
+  it('Enter shows, F4 edits, Delete asks to delete, and Insert asks for a new key', async () => {
     const { told, names, press } = await show();
     await press('Enter');
     expect(names()).toHaveLength(4);
-    await press('ArrowDown', 'Enter', 'F2', 'Delete', 'Insert');
+    await press('ArrowDown', 'Enter', 'F4', 'Delete', 'Insert');
     expect(told).toEqual(['open /app/', 'open /app/color', 'edit /app/color', 'remove /app/color', 'create']);
+  });
+
+  it('picks rows by Ctrl-click without opening them, and keeps them when rows move', async () => {
+    const { wrapper, told, press } = await show();
+    const click = (name: string, how = {}) => wrapper.get(`[title="${name}"]`).trigger('click', how);
+    await click('/app/');
+    await click('/app/color', { ctrlKey: true });
+    await click('/zoo', { metaKey: true });
+    everything.value = [row('key', '/aaa', 0), ...all];
+    await flushPromises();
+    expect(selectedIn(wrapper)).toEqual(['/app/color', '/zoo']);
+    await press('Delete');
+    expect(told).toEqual(['open /app/']);
+    await press('Escape');
+    expect(selectedIn(wrapper)).not.toContain('/app/color');
+  });
+
+  it('grows and shrinks a range with Shift, and takes a row out of all', async () => {
+    const { wrapper, press } = await show();
+    async function pressWith(key: string, how: object): Promise<void> {
+      await wrapper.get('[role="tree"]').trigger('keydown', { key, ...how });
+      await flushPromises();
+    }
+    await press('Enter', 'ArrowDown');
+    await pressWith('End', { shiftKey: true });
+    expect(selectedIn(wrapper)).toEqual(['/app/color', '/app/db/', '/zoo']);
+    await pressWith('ArrowUp', { shiftKey: true });
+    expect(selectedIn(wrapper)).toEqual(['/app/color', '/app/db/']);
+    await pressWith('a', { ctrlKey: true });
+    await pressWith('ArrowUp', { ctrlKey: true });
+    await pressWith(' ', { ctrlKey: true });
+    expect(selectedIn(wrapper)).toEqual(['/app/', '/app/db/', '/zoo']);
   });
 
   it('leaves shortcuts of the window alone', async () => {

@@ -126,7 +126,6 @@ function reveal(path: Uint8Array, until = performance.now() + APPEARS_WITHIN_MS)
   if (rows.value) void rows.value.reveal(path).then((shown) => shown || retry());
   else retry();
 }
-watch(view.revealed, (path) => path && reveal(path));
 const canSample = computed(() => createRefusal === null && !sample.isThere.value);
 let openedSample: Uint8Array | null = null;
 async function putSample(): Promise<void> {
