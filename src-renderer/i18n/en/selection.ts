@@ -24,6 +24,7 @@ export default {
     export: 'Export the selected keys…',
     lease: 'Change the lease of the selected keys…',
   },
+  exportHits: 'Export hits…',
   removeTitle: 'Delete {n} key | Delete {n} keys',
   review: 'Review…',
   move: {

@@ -11,6 +11,7 @@ import UiFailure from '../../../ui/UiFailure.vue';
 import UiProgress from '../../../ui/UiProgress.vue';
 import { announceFailure } from '../../../words/announce';
 import type { KeysView } from '../view/view';
+import { openExport } from '../files/dialogs';
 import { formOf, useSearches } from './queries/search';
 import HitList from './HitList.vue';
 import SearchFields from './SearchFields.vue';
@@ -61,6 +62,11 @@ function stop(): void {
   if (id !== null && isRunning.value) engine.keys.search.stop({ search: id }).catch(announceFailure);
   fields.value?.focus();
 }
+function exportHits(): void {
+  const { id } = search.state;
+  if (id === null) return;
+  openExport({ kind: 'connection', connection, prefix: new Uint8Array(0), selection: { kind: 'search', search: id } });
+}
 function close(): void {
   stop();
   search.close();
@@ -91,6 +97,9 @@ function close(): void {
         </div>
         <UiButton size="sm" @click="stop">{{ t('search.stop') }}</UiButton>
       </template>
+      <UiButton v-else-if="state && state.hits > 0" size="sm" variant="ghost" @click="exportHits">
+        {{ t('selection.exportHits') }}
+      </UiButton>
     </div>
     <div
       v-if="search.state.id !== null && state && state.hits > 0"

@@ -10,6 +10,7 @@ import { t } from '../../../i18n/text';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
+import { openExport } from '../files/dialogs';
 import type { Picks } from '../view/picks';
 import { useKeys } from '../view/store';
 import type { KeysView } from '../view/view';
@@ -18,7 +19,6 @@ import { sourceOf } from './picked-source';
 
 const MoveKeys = defineAsyncComponent(() => import('../move/MoveKeys.vue'));
 const CopyKeys = defineAsyncComponent(() => import('../move/CopyKeys.vue'));
-const ExportDialog = defineAsyncComponent(() => import('../files/ExportDialog.vue'));
 const LeaseKeys = defineAsyncComponent(() => import('../lease/LeaseKeys.vue'));
 
 export type SelectionAction = 'remove' | 'move' | 'copy' | 'export' | 'lease';
@@ -75,7 +75,7 @@ export function provideSelection(connection: ConnectionRef, view: KeysView, tree
       keys.openDialog(MoveKeys, { source, of: 'selection', count: count.value, onMoved }),
     ),
     action('copy', { icon: FileOutput }, (source) => keys.openDialog(CopyKeys, { source, count: count.value })),
-    action('export', { icon: Download }, (source) => keys.openDialog(ExportDialog, { source })),
+    action('export', { icon: Download }, openExport),
     action('lease', { icon: Timer, writes: true }, (source) =>
       keys.openDialog(LeaseKeys, { source, count: count.value }),
     ),
