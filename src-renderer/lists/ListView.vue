@@ -80,7 +80,10 @@ const grid = computed(() => gridOf(shown.value, columns.look.value));
 const selection = () => lines.value?.selection() ?? { from: 0, to: 0 };
 
 const textOf = (form: CopyForm, rows: readonly R[]) =>
-  copied(form, { columns: shown.value, rows: rows.map((row) => shown.value.map(({ id }) => cellOf(row, id))) });
+  copied(form, {
+    columns: shown.value,
+    rows: rows.map((row) => shown.value.map(({ id }) => cellOf(row, id))),
+  });
 
 async function copyRows(form: CopyForm, rows: readonly R[], wanted = rows.length): Promise<void> {
   const named = { n: formatNumber(rows.length), of: formatNumber(wanted) };
@@ -121,7 +124,10 @@ function copyMenu(index: number, row: R): readonly MenuItem[] {
   }
   return copyItems((form) => t(`ui.rows.${form}`, { n: formatNumber(count) }, count), copy);
 }
-function copyItems(labelOf: (form: CopyForm) => string, copy: (form: CopyForm) => unknown): readonly MenuItem[] {
+function copyItems(
+  labelOf: (form: CopyForm) => string,
+  copy: (form: CopyForm) => unknown,
+): readonly MenuItem[] {
   return copyForms.map((form) => ({
     kind: 'item',
     id: `copy ${form}`,
@@ -136,7 +142,9 @@ const menu = useRowMenu(
     const row = list.peek(index);
     if (row === undefined) return null;
     const several = picked?.has(index) ? picked : null;
-    const copies = several ? copyItems((form) => t(`ui.rows.selected.${form}`), copyPicked) : copyMenu(index, row);
+    const copies = several
+      ? copyItems((form) => t(`ui.rows.selected.${form}`), copyPicked)
+      : copyMenu(index, row);
     return () => {
       const own = several ? several.menu() : menuOf(row);
       return [...own, ...(own.length > 0 ? [{ kind: 'separator' } as const] : []), ...copies];

@@ -162,89 +162,89 @@ registerCommands(() => {
 
 <template>
   <ImportDrop class="flex h-full min-w-0 flex-col">
-<div class="flex min-h-0 flex-1">
-    <div id="keys-tree" class="shrink-0 border-r border-line" :style="{ width: `${width}px` }">
-      <KeyTreePanel
-        ref="panel"
-        :connection="connection"
-        :view="view"
-        :create-refusal="newRefusal()"
-        @open="openRow"
-        @edit="edit"
-        @remove="askRemove"
-        @create="askCreate"
-      >
-        <BookmarkList :connection="connection" @open="goTo" />
-      </KeyTreePanel>
-    </div>
-    <UiResizeHandle
-      v-model="width"
-      of="width"
-      controls="keys-tree"
-      :label="t('keys.panes.width')"
-      :min="min"
-      :max="max"
-      @reset="width = DEFAULT_WIDTH"
-    />
-    <div
-      class="grid min-w-0 flex-1 grid-cols-1"
-      :class="
-        search.isOpen && selection
-          ? 'grid-rows-[minmax(min-content,4fr)_minmax(8rem,5fr)] overflow-y-auto'
-          : 'grid-rows-1'
-      "
-    >
-      <SearchPane
-        v-if="search.isOpen"
-        :class="{ 'border-b border-line-strong': selection }"
-        :connection="connection"
-        :view="view"
-        :tree-error="panel?.error"
-        @open="(path) => show({ kind: 'key', path })"
-        @reveal="reveal"
-        @closed="panel?.focus()"
-      />
-      <div v-if="selection?.kind === 'key'" :key="toText(selection.path)" class="flex min-h-0 flex-col">
-        <KeyPane
-          ref="pane"
-          class="flex-1"
-          :connection="connection"
-          :path="selection.path"
-          :tree-error="panel?.error"
-          @removed="show(null)"
-        />
-        <FolderTable
-          v-if="panel?.tree && subjectOf(selection).kind === 'both'"
-          :key="panel.tree"
-          class="border-t border-line pt-2"
+    <div class="flex min-h-0 flex-1">
+      <div id="keys-tree" class="shrink-0 border-r border-line" :style="{ width: `${width}px` }">
+        <KeyTreePanel
+          ref="panel"
           :connection="connection"
           :view="view"
-          :tree="panel.tree"
-          :path="selection.path"
-          :shown-error="panel.error"
+          :create-refusal="newRefusal()"
           @open="openRow"
-        />
+          @edit="edit"
+          @remove="askRemove"
+          @create="askCreate"
+        >
+          <BookmarkList :connection="connection" @open="goTo" />
+        </KeyTreePanel>
       </div>
-      <FolderPane
-        v-else-if="selection"
-        :key="`folder ${toText(selection.path)}`"
-        :connection="connection"
-        :view="view"
-        :tree="panel?.tree ?? null"
-        :path="selection.path"
-        :tree-error="panel?.error"
-        @open="openRow"
-        @expand="panel?.expandAll(selection.path)"
+      <UiResizeHandle
+        v-model="width"
+        of="width"
+        controls="keys-tree"
+        :label="t('keys.panes.width')"
+        :min="min"
+        :max="max"
+        @reset="width = DEFAULT_WIDTH"
       />
-      <UiEmpty
-        v-else-if="!search.isOpen"
-        :icon="KeyRound"
-        :title="t('keys.panes.none')"
-        :text="t('keys.empty.pane')"
-      />
-      <StoreNotice :connection="connection" @dismissed="panel?.focus()" />
+      <div
+        class="grid min-w-0 flex-1 grid-cols-1"
+        :class="
+          search.isOpen && selection
+            ? 'grid-rows-[minmax(min-content,4fr)_minmax(8rem,5fr)] overflow-y-auto'
+            : 'grid-rows-1'
+        "
+      >
+        <SearchPane
+          v-if="search.isOpen"
+          :class="{ 'border-b border-line-strong': selection }"
+          :connection="connection"
+          :view="view"
+          :tree-error="panel?.error"
+          @open="(path) => show({ kind: 'key', path })"
+          @reveal="reveal"
+          @closed="panel?.focus()"
+        />
+        <div v-if="selection?.kind === 'key'" :key="toText(selection.path)" class="flex min-h-0 flex-col">
+          <KeyPane
+            ref="pane"
+            class="flex-1"
+            :connection="connection"
+            :path="selection.path"
+            :tree-error="panel?.error"
+            @removed="show(null)"
+          />
+          <FolderTable
+            v-if="panel?.tree && subjectOf(selection).kind === 'both'"
+            :key="panel.tree"
+            class="border-t border-line pt-2"
+            :connection="connection"
+            :view="view"
+            :tree="panel.tree"
+            :path="selection.path"
+            :shown-error="panel.error"
+            @open="openRow"
+          />
+        </div>
+        <FolderPane
+          v-else-if="selection"
+          :key="`folder ${toText(selection.path)}`"
+          :connection="connection"
+          :view="view"
+          :tree="panel?.tree ?? null"
+          :path="selection.path"
+          :tree-error="panel?.error"
+          @open="openRow"
+          @expand="panel?.expandAll(selection.path)"
+        />
+        <UiEmpty
+          v-else-if="!search.isOpen"
+          :icon="KeyRound"
+          :title="t('keys.panes.none')"
+          :text="t('keys.empty.pane')"
+        />
+        <StoreNotice :connection="connection" @dismissed="panel?.focus()" />
+      </div>
     </div>
-</div>
     <SelectionBar
       v-if="view.picks.value || view.isPicking.value"
       :selection="picked"

@@ -4,10 +4,12 @@ import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { openArea } from '../../navigation/shown-area';
 import { useSearches } from './search/queries/search';
+import { usePast } from './view/past';
 
 /** Registers what can be done with keys from everywhere. */
 export function registerKeyCommands(): void {
   const connection = useConnection();
+  const past = usePast();
   const searches = useSearches();
   registerCommands([
     {
@@ -30,7 +32,7 @@ export function registerKeyCommands(): void {
       enabled: () => connection.ref !== null,
       run: () => {
         openArea('keys');
-        if (connection.ref) searches.of(connection.ref).open();
+        if (past.connection) searches.of(past.connection).open();
       },
     },
   ]);

@@ -352,6 +352,7 @@ export default {
     doneTextParts: 'In the permitted ranges of {prefix}, at revision {revision}',
   },
   folder: {
+    deleted: 'Deleted keys…',
     watch: 'Watch this prefix',
     label: 'Folder {path}',
     copy: 'Copy prefix',

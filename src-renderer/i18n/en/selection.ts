@@ -8,7 +8,8 @@ export default {
   clear: 'Clear the selection',
   moved: 'The list changed while its rows were read. Select them again.',
   tooLarge: 'Too many rows to select one by one',
-  tooLargeText: 'The limit is {n} rows, or {size} of names. Select their folder, or select all and take some out.',
+  tooLargeText:
+    'The limit is {n} rows, or {size} of names. Select their folder, or select all and take some out.',
   button: { remove: 'Delete…', move: 'Move…', copy: 'Copy to…', export: 'Export…', lease: 'Lease…' },
   menu: {
     remove: 'Delete {n} key… | Delete {n} keys…',
@@ -30,7 +31,11 @@ export default {
   move: {
     action: 'Rename or move…',
     command: 'Rename or move the open key or folder…',
-    title: { key: 'Rename or move key', folder: 'Rename or move folder', selection: 'Move {n} key | Move {n} keys' },
+    title: {
+      key: 'Rename or move key',
+      folder: 'Rename or move folder',
+      selection: 'Move {n} key | Move {n} keys',
+    },
     text: 'etcd cannot rename, so each key is written under its new name and deleted. It keeps its value and its lease.',
     name: 'New name',
     folder: 'To folder',

@@ -1,7 +1,14 @@
 <script setup lang="ts">
 import { computed, nextTick, onBeforeUnmount, onMounted, ref, useId, useTemplateRef, watch } from 'vue';
 import { rowIndexOf } from './row-index';
-import { hasMod, isSelecting, type RowSelection, selectByClick, selectByKey, selectByMove } from './row-selection';
+import {
+  hasMod,
+  isSelecting,
+  type RowSelection,
+  selectByClick,
+  selectByKey,
+  selectByMove,
+} from './row-selection';
 import {
   clampOffset,
   contentHeight,
@@ -198,7 +205,8 @@ function onClick(event: MouseEvent): void {
   if (row === null) return;
   const from = extending(event);
   // Shift also makes the browser select text, which Ctrl+C would copy in place of the rows.
-  if ((from !== null && from !== row) || (picked && event.shiftKey)) document.getSelection()?.removeAllRanges();
+  if ((from !== null && from !== row) || (picked && event.shiftKey))
+    document.getSelection()?.removeAllRanges();
   if (picked) selectByClick(picked, row, event);
   activate(row, from);
 }

@@ -16,13 +16,18 @@ let view: ContentsView;
 let keys: KeysView;
 let keyboard: Keyboard;
 
-const put = (...names: string[]) => putAll(cluster.endpoints[0] ?? '', names.map((name) => [name, 'v'] as const));
+const put = (...names: string[]) =>
+  putAll(
+    cluster.endpoints[0] ?? '',
+    names.map((name) => [name, 'v'] as const),
+  );
 const stored = async (prefix: string) =>
   (await cluster.etcdctl(['get', prefix, '--prefix', '--keys-only'])).split('\n').filter(Boolean);
 const bar = () => page.getByRole('region', { name: 'Selected keys' });
 const selected = (count: string) => bar().getByText(`${count} selected`, { exact: true }).waitFor();
 const choose = (action: string) => bar().getByRole('button', { name: action }).click();
-const tableRow = (name: string) => view.table.getByRole('option').filter({ has: page.getByText(name, { exact: true }) });
+const tableRow = (name: string) =>
+  view.table.getByRole('option').filter({ has: page.getByText(name, { exact: true }) });
 
 async function apply(button: string): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: button }).click();

@@ -101,7 +101,10 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
     if (!connection) return;
     const folder: ConnectionSource = { kind: 'connection', connection, prefix };
     const key: ConnectionSource = { ...folder, selection: { kind: 'listed', keys: [prefix], folders: [] } };
-    keys.openDialog(MoveKeys, isFolder(subject) ? { of: 'folder', source: folder } : { of: 'key', source: key });
+    keys.openDialog(
+      MoveKeys,
+      isFolder(subject) ? { of: 'folder', source: folder } : { of: 'key', source: key },
+    );
   }
 
   const all: readonly KeyAction[] = [

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronsUpDown, Copy, CopyPlus, Eye, FolderX, Plus } from '@lucide/vue';
+import { ArchiveRestore, ChevronsUpDown, Copy, CopyPlus, Eye, FolderX, Plus } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
@@ -76,6 +76,9 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
         <UiButton size="sm" :icon="CopyPlus" @click="actions.run('duplicateFolder', folder)">{{
           t('contents.duplicate.action')
         }}</UiButton>
+        <UiButton size="sm" :icon="ArchiveRestore" @click="actions.run('deletedKeys', folder)">{{
+          t('keys.folder.deleted')
+        }}</UiButton>
         <UiButton
           size="sm"
           class="destroys"
@@ -90,7 +93,14 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
           size="sm"
           :label="t('contents.folderTools')"
           :items="
-            actions.menuWithout(folder, ['new', 'watch', 'duplicateFolder', 'copyPrefix', 'removeFolder'])
+            actions.menuWithout(folder, [
+              'new',
+              'watch',
+              'duplicateFolder',
+              'deletedKeys',
+              'copyPrefix',
+              'removeFolder',
+            ])
           "
         />
       </div>

@@ -57,16 +57,29 @@ async function reviewNew(seconds: number): Promise<void> {
         :hint="t('selection.lease.hint')"
         :error="lease.ok ? null : t('keys.create.leaseInvalid')"
       >
-        <component :is="leaseField" v-bind="field" v-model="text" mono :placeholder="t('keys.create.noLease')" />
+        <component
+          :is="leaseField"
+          v-bind="field"
+          v-model="text"
+          mono
+          :placeholder="t('keys.create.noLease')"
+        />
       </UiField>
-      <UiField v-slot="field" :label="t('contents.ttl.label')" :hint="t('selection.lease.ttlHint')" :error="ttlError">
+      <UiField
+        v-slot="field"
+        :label="t('contents.ttl.label')"
+        :hint="t('selection.lease.ttlHint')"
+        :error="ttlError"
+      >
         <UiNumberInput v-bind="field" v-model="ttl" :min="1" :suffix="t('contents.ttl.unit')" />
       </UiField>
       <UiFailure v-if="error" :error="error" />
     </form>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.cancel') }}</UiButton>
-      <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{ t('selection.review') }}</UiButton>
+      <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
+        t('selection.review')
+      }}</UiButton>
     </template>
   </UiDialog>
 </template>

@@ -33,7 +33,8 @@ const keepLeases = ref(true);
 const tried = ref(false);
 const to = computed(() => {
   const read = readDestination(text.value, { of: 'selection', from, delimiters });
-  const isOriginal = typeof read !== 'string' && bytesEqual(read, from) && isSameConnection(target.value, connection);
+  const isOriginal =
+    typeof read !== 'string' && bytesEqual(read, from) && isSameConnection(target.value, connection);
   return isOriginal ? t('contents.target.same') : read;
 });
 

@@ -30,7 +30,10 @@ const editOf = (key: string): Draft => ({
 async function follow(edited: string[], after: Record<string, string>) {
   fakeEngine.keys.get.mockImplementation(({ key }) => {
     const value = after[toText(key)];
-    return Promise.resolve({ current: value === undefined ? null : stored(toText(key), value, '9'), revision: '9' });
+    return Promise.resolve({
+      current: value === undefined ? null : stored(toText(key), value, '9'),
+      revision: '9',
+    });
   });
   const kept = new Map(edited.map((key) => [key, editOf(key)]));
   const view = createView('c1');
@@ -50,7 +53,10 @@ async function follow(edited: string[], after: Record<string, string>) {
 
 describe('after a move', () => {
   it('the open key and its edit have the new name, and the edit can be saved', async () => {
-    expect(await follow(['a/1'], { 'b/1': 'old' })).toEqual({ edits: ['b/1 at 9: edit of a/1'], open: 'b/1' });
+    expect(await follow(['a/1'], { 'b/1': 'old' })).toEqual({
+      edits: ['b/1 at 9: edit of a/1'],
+      open: 'b/1',
+    });
   });
 
   it('a key that was skipped stays open, with its edit', async () => {

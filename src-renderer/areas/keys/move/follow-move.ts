@@ -21,10 +21,16 @@ export interface Move {
  * Takes unsaved edits, and what is open, along to their new names. The cluster tells which keys did move, because the review may
  * have left some out.
  */
-export async function followMove(move: Move, keys: Drafts, view: Pick<KeysView, 'selection' | 'select' | 'reveal'>): Promise<void> {
+export async function followMove(
+  move: Move,
+  keys: Drafts,
+  view: Pick<KeysView, 'selection' | 'select' | 'reveal'>,
+): Promise<void> {
   const { connection } = move;
   const edited = keys.drafts.filter(
-    (each) => isSameConnection(each.connection, connection) && keys.draftOf(connection, each.draft.key) === each.draft,
+    (each) =>
+      isSameConnection(each.connection, connection) &&
+      keys.draftOf(connection, each.draft.key) === each.draft,
   );
   for (const { draft } of edited) {
     const now = await movedKey(move, draft.key);
@@ -37,7 +43,8 @@ export async function followMove(move: Move, keys: Drafts, view: Pick<KeysView, 
 
   const open = view.selection.value;
   if (!open) return;
-  const path = open.kind === 'key' ? (await movedKey(move, open.path))?.key : await movedFolder(move, open.path);
+  const path =
+    open.kind === 'key' ? (await movedKey(move, open.path))?.key : await movedFolder(move, open.path);
   if (!path || view.selection.value !== open) return;
   view.select({ kind: open.kind, path });
   view.reveal(path);
@@ -52,7 +59,8 @@ function newName({ from, to, isKey }: Move, path: Uint8Array): Uint8Array | null
 /** The key under its new name; null when it stayed. */
 async function movedKey(move: Move, key: Uint8Array): Promise<KeyValue | null> {
   const read = async (wanted: Uint8Array) =>
-    (await engine.keys.get({ connection: move.connection, key: wanted, revision: null, unasked: true })).current;
+    (await engine.keys.get({ connection: move.connection, key: wanted, revision: null, unasked: true }))
+      .current;
   const name = newName(move, key);
   return name && !(await read(key)) ? read(name) : null;
 }

@@ -35,7 +35,10 @@ const pickedRows = usePickedRows(
   },
   { view, active: () => active.value, search },
 );
-const picked = { ...pickedRows, read: async (max: number) => (await pickedRows.read(max)).map(({ hit }) => hit) };
+const picked = {
+  ...pickedRows,
+  read: async (max: number) => (await pickedRows.read(max)).map(({ hit }) => hit),
+};
 onScopeDispose(picked.clear);
 
 const cellsOf = (hit: SearchHit, shown: readonly HitColumn[]) =>
@@ -82,7 +85,11 @@ defineExpose({
     @choose="open"
   >
     <template #row="{ row: hit, columns: shown }">
-      <div v-if="hit" class="list-row h-full text-sm" v-on="{ click: (event: MouseEvent) => onClick(event, hit) }">
+      <div
+        v-if="hit"
+        class="list-row h-full text-sm"
+        v-on="{ click: (event: MouseEvent) => onClick(event, hit) }"
+      >
         <!-- Keys and revisions differ at their ends, so a long one is cut at its start. -->
         <span
           v-for="{ id, before, match, after } in cellsOf(hit, shown)"

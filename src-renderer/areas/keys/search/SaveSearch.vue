@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import { MAX_SEARCH_NAME, type SearchQuery } from '@shared/contract/search';
 import { computed, ref, useId } from 'vue';
 import { t } from '../../../i18n/text';
@@ -25,7 +25,7 @@ const isBad = ref(false);
 async function save(): Promise<void> {
   isBad.value = bookmark.value.name === '' || bookmark.value.name.length > MAX_SEARCH_NAME;
   if (isBad.value) return;
-  await engine.keys.search.bookmarks.add({ connection, bookmark: bookmark.value });
+  await engine.keys.search.bookmarks.add({ connection: presentOf(connection), bookmark: bookmark.value });
   emit('close');
 }
 </script>

@@ -18,7 +18,11 @@ import SearchFields from './SearchFields.vue';
 import { summaryOf } from './words';
 
 /** The search over keys, values and metadata: its form, how far it is, and its hits. */
-const { connection, view, treeError = null } = defineProps<{
+const {
+  connection,
+  view,
+  treeError = null,
+} = defineProps<{
   connection: ConnectionRef;
   view: KeysView;
   /** The failure that the tree shows, which this pane does not repeat. */
@@ -65,7 +69,12 @@ function stop(): void {
 function exportHits(): void {
   const { id } = search.state;
   if (id === null) return;
-  openExport({ kind: 'connection', connection, prefix: new Uint8Array(0), selection: { kind: 'search', search: id } });
+  openExport({
+    kind: 'connection',
+    connection,
+    prefix: new Uint8Array(0),
+    selection: { kind: 'search', search: id },
+  });
 }
 function close(): void {
   stop();

@@ -20,7 +20,8 @@ export function usePickedCount({ picks }: Pick<KeysView, 'picks'>, tree: () => s
       const [name, now] = [tree(), picks.value];
       return name === null || now?.search !== null ? null : { name, serial: serial.value, picks: now };
     },
-    ({ name, picks: { listed } }, signal) => engine.keys.tree.pickedCount({ tree: name, ...listed }, { signal }),
+    ({ name, picks: { listed } }, signal) =>
+      engine.keys.tree.pickedCount({ tree: name, ...listed }, { signal }),
   );
   const { state: search } = useLiveOf(
     () => (picks.value?.isAll ? picks.value.search : null),

@@ -8,18 +8,28 @@ import type { KeysView } from '../view/view';
 type View = Pick<KeysView, 'filter' | 'ignoresCase' | 'delimiters'>;
 
 /** The picked keys as a source. Its prefix is the innermost folder that has all that was picked. */
-export async function sourceOf(connection: ConnectionRef, view: View, picks: Picks): Promise<ConnectionSource> {
+export async function sourceOf(
+  connection: ConnectionRef,
+  view: View,
+  picks: Picks,
+): Promise<ConnectionSource> {
   const selection = selectionOf(view, picks);
   // A picked folder keeps its name when it moves, so its last byte does not count.
   const paths =
     selection.kind === 'search'
       ? await outerHits(selection.search)
       : [...selection.keys, ...selection.folders.map((path) => path.subarray(0, -1))];
-  return { kind: 'connection', connection, prefix: prefixOf(commonStart(paths), view.delimiters.value), selection };
+  return {
+    kind: 'connection',
+    connection,
+    prefix: prefixOf(commonStart(paths), view.delimiters.value),
+    selection,
+  };
 }
 
 function selectionOf({ filter, ignoresCase }: View, { search, isAll, listed }: Picks): Selection {
-  if (search !== null) return isAll ? { kind: 'search', search, except: listed.except } : { kind: 'listed', ...listed };
+  if (search !== null)
+    return isAll ? { kind: 'search', search, except: listed.except } : { kind: 'listed', ...listed };
   const shown = filter.value.length > 0 && { filter: { text: filter.value, ignoreCase: ignoresCase.value } };
   return { kind: 'listed', ...listed, ...shown };
 }

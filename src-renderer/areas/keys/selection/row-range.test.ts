@@ -41,7 +41,9 @@ describe('a range of rows', () => {
   });
 
   it('is the clicked row alone when its anchor is gone', async () => {
-    expect(namesOf(await entriesBetween(listOf(numbered(10)), seen('gone', 1), seen('k5', 5)))).toEqual(['k5']);
+    expect(namesOf(await entriesBetween(listOf(numbered(10)), seen('gone', 1), seen('k5', 5)))).toEqual([
+      'k5',
+    ]);
   });
 
   it('is refused when the list moves too far between two reads', async () => {
@@ -51,7 +53,14 @@ describe('a range of rows', () => {
   });
 
   it('takes a folder whole only if it does not end inside it', async () => {
-    const rows = [rowOf('a/'), rowOf('a/1'), rowOf('b/', 'both'), rowOf('b/c/'), rowOf('b/c/1'), rowOf('b/c/2')];
+    const rows = [
+      rowOf('a/'),
+      rowOf('a/1'),
+      rowOf('b/', 'both'),
+      rowOf('b/c/'),
+      rowOf('b/c/1'),
+      rowOf('b/c/2'),
+    ];
     const found = await entriesBetween(listOf(rows), seen('a/', 0), seen('b/c/1', 4));
     expect(namesOf(found.filter(({ isFolder }) => isFolder))).toEqual(['a/']);
     expect(namesOf(found.filter(({ isFolder }) => !isFolder))).toEqual(['a/1', 'b/', 'b/c/1']);

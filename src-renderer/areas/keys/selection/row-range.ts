@@ -61,7 +61,7 @@ async function* rowsFrom(list: KeyRows, start: SeenRow, step: number): AsyncGene
   let last = { row: loaded.at(-1) ?? start.row, index: start.index + step * (loaded.length - 1) };
   yield* loaded;
 
-  for (let isEnd = false; !isEnd; ) {
+  for (let isEnd = false; !isEnd;) {
     const { row, index } = last;
     const from = Math.max(0, step > 0 ? index - OVERLAP : index + OVERLAP - PAGE);
     const page = await list.read(from, from + PAGE);

@@ -38,7 +38,11 @@ const selectionKey: InjectionKey<KeySelection> = Symbol('selection');
 export const useSelection = (): KeySelection | null => inject(selectionKey, null);
 
 /** Gives the view's selection its actions and commands, for this component and those in it. `tree` names the open tree. */
-export function provideSelection(connection: ConnectionRef, view: KeysView, tree: () => string | null): KeySelection {
+export function provideSelection(
+  connection: ConnectionRef,
+  view: KeysView,
+  tree: () => string | null,
+): KeySelection {
   const keys = useKeys();
   const { count, isGrowing } = usePickedCount(view, tree);
   const counted = (text: `selection.${'removeTitle' | `menu.${SelectionAction}`}`) =>
@@ -74,7 +78,9 @@ export function provideSelection(connection: ConnectionRef, view: KeysView, tree
     action('move', { icon: FolderInput, writes: true }, (source, onMoved) =>
       keys.openDialog(MoveKeys, { source, of: 'selection', count: count.value, onMoved }),
     ),
-    action('copy', { icon: FileOutput }, (source) => keys.openDialog(CopyKeys, { source, count: count.value })),
+    action('copy', { icon: FileOutput }, (source) =>
+      keys.openDialog(CopyKeys, { source, count: count.value }),
+    ),
     action('export', { icon: Download }, openExport),
     action('lease', { icon: Timer, writes: true }, (source) =>
       keys.openDialog(LeaseKeys, { source, count: count.value }),
@@ -88,7 +94,8 @@ export function provideSelection(connection: ConnectionRef, view: KeysView, tree
   const selection: KeySelection = {
     count,
     menu: () => (view.picks.value ? actions.menu(view.picks.value) : []),
-    disabledReason: (id) => (view.picks.value ? actions.disabledReason(id, view.picks.value) : disabledReason()),
+    disabledReason: (id) =>
+      view.picks.value ? actions.disabledReason(id, view.picks.value) : disabledReason(),
     run: (id) => void (view.picks.value && actions.run(id, view.picks.value)),
   };
   provide(selectionKey, selection);

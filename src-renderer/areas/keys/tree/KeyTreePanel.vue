@@ -251,6 +251,7 @@ defineExpose({
       :stale="stale"
       :stopped="stopped !== null || isSilent"
       :held="readDelay !== null"
+      :past="connection.at !== undefined"
     />
     <footer v-else class="shrink-0 border-t border-line px-3 py-1 text-xs text-ink-faint" role="status">
       {{ t('keys.status.loading') }}

@@ -10,22 +10,24 @@ import { formatClock, formatNumber } from '../../../words/format';
 import { statusWords } from './status-text';
 
 /** How many of the keys the tree holds, as of when, and whether it is live. It never overstates. */
-const { status, stale, stopped, held } = defineProps<{
+const { status, stale, stopped, held, past } = defineProps<{
   status: KeysStatus;
   stale: boolean;
   /** Whether the cluster is known to be stopped, or no member answers. */
   stopped: boolean;
   /** Whether keys wait for a quorum, or for any member to answer. */
   held: boolean;
+  /** Whether the tree shows an earlier revision, which is never live. */
+  past?: boolean;
 }>();
 
 const line = computed(() => {
-  const { key, named, n } = statusWords(status, stale, stopped, held);
+  const { key, named, n } = statusWords(status, stale || past, stopped, held);
   return t(key, named, n);
 });
 const hint = computed(() => {
   const { phase } = status;
-  if (stale || stopped) return null;
+  if (stale || stopped || past) return null;
   if (phase.kind === 'live') return t('keys.status.liveHint');
   if (phase.kind === 'behind') return t('keys.status.behindHint', { reached: formatNumber(phase.revision) });
   if (phase.kind !== 'resuming') return null;
@@ -85,7 +87,7 @@ const relisted = computed(() => {
       <span
         v-if="!progress"
         class="size-1.5 shrink-0 rounded-full"
-        :class="status.phase.kind === 'live' && !stale && !stopped ? 'bg-ok' : 'border border-warn'"
+        :class="status.phase.kind === 'live' && !stale && !stopped && !past ? 'bg-ok' : 'border border-warn'"
         aria-hidden="true"
       ></span>
       <p

@@ -12,9 +12,14 @@ describe('picked keys', () => {
     const path = fc.array(fc.constantFrom(0, 47, 255), { maxLength: 3 }).map((each) => Uint8Array.from(each));
     const entries = fc.array(fc.record({ path, isFolder: fc.boolean() }), { maxLength: 3 });
     const property = fc.property(fc.array(fc.tuple(entries, fc.boolean())), path, (steps, asked) => {
-      const picks = steps.reduce((before, [those, isPicked]) => before.with(those, isPicked), new Picks(null));
+      const picks = steps.reduce(
+        (before, [those, isPicked]) => before.with(those, isPicked),
+        new Picks(null),
+      );
       const covering = steps.filter(([those]) =>
-        those.some((each) => startsWith(asked, each.path) && (each.isFolder || each.path.length === asked.length)),
+        those.some(
+          (each) => startsWith(asked, each.path) && (each.isFolder || each.path.length === asked.length),
+        ),
       );
       expect(picks.has({ path: asked, isFolder: false })).toBe(covering.at(-1)?.[1] ?? false);
     });
@@ -35,7 +40,9 @@ describe('picked keys', () => {
   });
 
   it('are too large when their names would not fit in a message', () => {
-    const long = Array.from({ length: MAX_PICKS.bytes / 4096 + 1 }, (_, at) => key(String(at).padEnd(4096, '-')));
+    const long = Array.from({ length: MAX_PICKS.bytes / 4096 + 1 }, (_, at) =>
+      key(String(at).padEnd(4096, '-')),
+    );
     expect(new Picks(null).with(long.slice(1), true).isTooLarge).toBe(false);
     expect(new Picks(null).with(long, true).isTooLarge).toBe(true);
   });

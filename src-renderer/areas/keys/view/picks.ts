@@ -74,7 +74,8 @@ export class Picks {
     const named = (isFolder: boolean) =>
       entries.filter((entry) => entry.isFolder === isFolder).map(({ path }) => nameOf(path));
     const whole = new Map(named(true).map((name) => [name, isPicked]));
-    const outside = (marks: Marks) => new Map([...marks].filter(([name]) => nearest(whole, name) === undefined));
+    const outside = (marks: Marks) =>
+      new Map([...marks].filter(([name]) => nearest(whole, name) === undefined));
     const [keys, folders] = [outside(this.#keys), outside(this.#folders)];
     const mark = (marks: Map<string, boolean>, name: string) => {
       marks.delete(name);

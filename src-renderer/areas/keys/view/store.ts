@@ -9,6 +9,7 @@ import { providePlaceParts } from '../../../navigation/place-parts';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { hasInput, useCreateForms } from '../drafts/create-form';
 import { type KeptDraft, useKeptDrafts } from '../drafts/kept-drafts';
+import { usePast } from './past';
 import { createView, type KeysView } from './view';
 
 /** A dialog of the area, and what it is about. */
@@ -39,9 +40,10 @@ const PART_OF = { key: 'key', folder: 'prefix' } as const;
  */
 export const useKeys = defineStore('keys', () => {
   const current = useConnection();
-  const connection = computed(() => current.ref);
-  /** A text that identifies the connection. */
-  const id = computed(() => connection.value && JSON.stringify(connection.value));
+  const past = usePast();
+  const connection = computed(() => past.connection);
+  /** A text that identifies the connection, at any revision. */
+  const id = computed(() => current.ref && JSON.stringify(current.ref));
 
   const views = new Map<string, KeysView>();
   function viewOf(name: string): KeysView {
@@ -66,22 +68,26 @@ export const useKeys = defineStore('keys', () => {
   }
   /** The unsaved edits of all connections, except the one that is open. */
   const unopened = computed(() => drafts.value.filter((each) => !isOpen(each)));
+  function showPresent(on: ConnectionRef): void {
+    past.show(on, null);
+    if (!isSameConnection(on, connection.value)) current.select(on);
+  }
   /** Opens a key, and shows its connection. */
   function openKey(on: ConnectionRef, path: Uint8Array): void {
     viewOf(JSON.stringify(on)).select({ kind: 'key', path });
-    if (!isSameConnection(on, connection.value)) current.select(on);
+    showPresent(on);
   }
 
   const asking = shallowRef<Question | null>(null);
   // A question is about a key of the connection that was shown when it was asked.
-  watch(id, () => (asking.value = null), { flush: 'sync' });
+  watch([id, () => past.revision], () => (asking.value = null), { flush: 'sync' });
   /** Shows a dialog until it closes itself. Besides `props`, it gets `v-model:open` and the `connection`. */
   function openDialog(dialog: Component, props: object = {}): void {
     asking.value = { about: 'dialog', dialog, props };
   }
   /** Opens a folder as YAML, and shows its connection. */
   function openSubtree(on: ConnectionRef, prefix: Uint8Array): void {
-    if (!isSameConnection(on, connection.value)) current.select(on);
+    showPresent(on);
     asking.value = { about: 'subtree', prefix };
   }
 
@@ -92,10 +98,12 @@ export const useKeys = defineStore('keys', () => {
       return {
         ...(open && { [PART_OF[open.kind]]: toText(open.path) }),
         ...(typed?.value && { filter: typed.value }),
+        ...(past.revision !== null && { revision: past.revision }),
       };
     },
     steps: Object.values(PART_OF),
     show(parts, on) {
+      past.show(on, parts['revision']);
       const withLease = parts['new-with-lease'];
       if (withLease !== undefined) {
         asking.value = { about: 'create', prefix: new Uint8Array(0), copied: null, withLease };

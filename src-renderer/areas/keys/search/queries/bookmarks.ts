@@ -3,6 +3,7 @@ import { toText } from '@shared/bytes';
 import type { Bookmark } from '@shared/contract/search';
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
+import { usePast } from '../../view/past';
 import type { KeyAction, KeySubject } from '../../view/subject';
 import { useConnection } from '../../../../connection/current';
 import { t } from '../../../../i18n/text';
@@ -31,7 +32,7 @@ export const useBookmarks = defineStore('keys.bookmarks', () => {
 
 /** The actions that bookmark a key or a folder, and search in a folder. */
 export function useFindActions(): readonly KeyAction[] {
-  const [current, bookmarks, searches] = [useConnection(), useBookmarks(), useSearches()];
+  const [past, bookmarks, searches] = [usePast(), useBookmarks(), useSearches()];
   const markOf = ({ kind, path }: KeySubject): Bookmark => ({
     kind: kind === 'folder' ? kind : 'key',
     name: toText(path),
@@ -52,7 +53,7 @@ export function useFindActions(): readonly KeyAction[] {
       title: () => t('search.inFolder'),
       icon: TextSearch,
       applies: ({ kind }) => kind !== 'key',
-      run: ({ path }) => current.ref && searches.of(current.ref).open({ scope: toText(path) }),
+      run: ({ path }) => past.connection && searches.of(past.connection).open({ scope: toText(path) }),
     },
   ];
 }
