@@ -2,7 +2,6 @@
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
-import { MAX_TTL } from '@shared/contract/leases';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
@@ -13,7 +12,6 @@ import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { failureOf } from '../../rpc/failure';
 import UiButton from '../../ui/buttons/UiButton.vue';
-import { isWhole, type TypedNumber } from '../../ui/form/typed-number';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
@@ -22,8 +20,9 @@ import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import KeyText from '../../values/KeyText.vue';
 import { formatNumber } from '../../words/format';
-import { useLeaseField } from './lease-field';
-import { fieldOfFailure, readLease } from './drafts/create-form';
+import { useLeaseField } from './lease/lease-field';
+import { useLeaseInput } from './lease/lease-input';
+import { fieldOfFailure } from './drafts/create-form';
 import { guardOf } from './drafts/drafts';
 
 /**
@@ -47,19 +46,8 @@ const newLease = computed(() => {
     ? t('keys.changeLease.hasNone')
     : t('keys.changeLease.hasLease', { lease: leaseText(lease) });
 });
-const text = ref(of.lease === null ? '' : leaseText(of.lease));
-/** Seconds. It wins over the ID, until the user changes that. */
-const ttl = ref<TypedNumber>(null);
-watch(text, () => {
-  error.value = null;
-  ttl.value = null;
-});
-const ttlError = computed(() => {
-  if (ttl.value === null) return null;
-  if (!isWhole(ttl.value, 1)) return t('leases.grant.wrong.whole');
-  return ttl.value > MAX_TTL ? t('leases.grant.wrong.too-large', { max: formatNumber(MAX_TTL) }) : null;
-});
-const lease = computed(() => readLease(text.value));
+const { text, ttl, ttlError, lease } = useLeaseInput(of.lease === null ? '' : leaseText(of.lease));
+watch(text, () => (error.value = null));
 const isFieldWrong = computed(() => fieldOfFailure(error.value) === 'lease');
 const fieldError = computed(() => {
   if (isFieldWrong.value) return failureSentence(error.value);

@@ -5,7 +5,6 @@ import { computed, defineAsyncComponent } from 'vue';
 import { nameOf } from '../../connection/choice';
 import ChangeLease from './ChangeLease.vue';
 import CopyValue from './copy/CopyValue.vue';
-import DuplicateFolder from './copy/DuplicateFolder.vue';
 import CreateKey from './CreateKey.vue';
 import DeleteFolder from './DeleteFolder.vue';
 import DeleteKey from './DeleteKey.vue';
@@ -64,14 +63,6 @@ function opened(now: boolean): void {
     open
     :connection="connection"
     :of="asking.key"
-    @update:open="opened"
-  />
-  <DuplicateFolder
-    v-if="asking?.about === 'duplicateFolder'"
-    :key="toText(asking.prefix)"
-    open
-    :connection="connection"
-    :prefix="asking.prefix"
     @update:open="opened"
   />
   <SchemasDialog

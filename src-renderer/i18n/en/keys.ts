@@ -339,8 +339,7 @@ export default {
       existing: 'Keys that were created later are kept; the cluster checks that.',
       all: 'Keys that others create while this runs may be deleted, too.',
     },
-    inBatches:
-      'More than {n} keys are deleted in batches, which you can cancel. What is deleted by then stays deleted.',
+    inBatches: 'More than {n} keys are deleted in batches, which you can cancel.',
     background: 'Closing does not stop the deletion: the status bar shows it.',
     type: 'Type {prefix} to delete {n} keys',
     submit: 'Delete {n} key | Delete {n} keys',

@@ -17,7 +17,7 @@ import {
 } from '@lucide/vue';
 import { keyForm } from '@shared/contract/etcdctl';
 import type { KeyValue } from '@shared/contract/keys';
-import type { ConnectionSource } from '@shared/contract/sources';
+import type { ConnectionSource, Selection } from '@shared/contract/sources';
 import { defineAsyncComponent } from 'vue';
 import { t } from '../../../i18n/text';
 import { type Actions, useActions } from '../../../actions/use-actions';
@@ -38,6 +38,7 @@ import { prefixOf, tooLong } from '../view/paths';
 import { type Question, useKeys } from '../view/store';
 import { isFolder, isKey, type KeyAction, type KeySubject, SECTIONS } from '../view/subject';
 
+const CopyKeys = defineAsyncComponent(() => import('../move/CopyKeys.vue'));
 const MoveKeys = defineAsyncComponent(() => import('../move/MoveKeys.vue'));
 
 /** Actions that only some places offer for a path: the tree expands folders, an open key can be reloaded. */
@@ -96,15 +97,14 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
     }
   }
 
+  const folderSource = (prefix: Uint8Array): ConnectionSource | null =>
+    keys.connection && { kind: 'connection', connection: keys.connection, prefix };
+
   function askMove(subject: KeySubject): void {
-    const [connection, prefix] = [keys.connection, subject.path];
-    if (!connection) return;
-    const folder: ConnectionSource = { kind: 'connection', connection, prefix };
-    const key: ConnectionSource = { ...folder, selection: { kind: 'listed', keys: [prefix], folders: [] } };
-    keys.openDialog(
-      MoveKeys,
-      isFolder(subject) ? { of: 'folder', source: folder } : { of: 'key', source: key },
-    );
+    const folder = folderSource(subject.path);
+    const selection: Selection = { kind: 'listed', keys: [subject.path], folders: [] };
+    if (isFolder(subject)) keys.openDialog(MoveKeys, { of: 'folder', source: folder });
+    else keys.openDialog(MoveKeys, { of: 'key', source: { ...folder, selection } });
   }
 
   const all: readonly KeyAction[] = [
@@ -158,7 +158,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       command: t('contents.duplicate.command'),
       icon: CopyPlus,
       applies: isFolder,
-      run: ({ path }) => (keys.asking = { about: 'duplicateFolder', prefix: path }),
+      run: ({ path }) => keys.openDialog(CopyKeys, { source: folderSource(path) }),
     },
     {
       id: 'copyTo',

@@ -33,6 +33,7 @@ const chosen = computed({
 
 <template>
   <p
+    v-if="original.length > 0"
     class="max-h-32 overflow-y-auto rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text"
   >
     <KeyText :text="toText(original)" />

@@ -14,22 +14,27 @@ import TargetFields from '../copy/TargetFields.vue';
 import { useKeys } from '../view/store';
 import { exampleOf, readDestination } from './destination';
 
-/** Asks for the folder and the connection that get a copy of the picked keys, and opens the review. */
+/** Asks for the folder and the connection that get a copy of a folder or of the picked keys, and opens the review. */
 const { connection, source, count } = defineProps<{
   connection: ConnectionRef;
   /** Its prefix is what the user replaces. */
   source: ConnectionSource;
-  count: number;
+  /** How many keys are picked; omitted for a whole folder. */
+  count?: number;
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 
 const from = source.prefix;
 const delimiters = useKeys().view?.delimiters.value ?? [];
-const title = t('selection.copy.title', { n: formatNumber(count) }, count);
+const isFolder = count === undefined;
+const title =
+  count === undefined
+    ? t('contents.duplicate.title')
+    : t('selection.copy.title', { n: formatNumber(count) }, count);
 const target = shallowRef(presentOf(connection));
 const text = ref(toText(from));
-const keepLeases = ref(true);
+const keepLeases = ref(!isFolder);
 const tried = ref(false);
 const to = computed(() => {
   const read = readDestination(text.value, { of: 'selection', from, delimiters });
@@ -62,7 +67,7 @@ function submit(): void {
         v-model:connection="target"
         v-model:text="text"
         :original="from"
-        :label="t('selection.move.folder')"
+        :label="t(isFolder ? 'contents.duplicate.prefix' : 'selection.move.folder')"
         :hint="exampleOf(from, to)"
         :mistake="tried && typeof to === 'string' ? to : null"
       />

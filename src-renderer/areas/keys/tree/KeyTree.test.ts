@@ -1,6 +1,7 @@
 import { bytesEqual, toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import { enableAutoUnmount, flushPromises, mount, type VueWrapper } from '@vue/test-utils';
+import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { computed, ref, shallowRef } from 'vue';
 import type { useConnection } from '../../../connection/current';
@@ -98,6 +99,7 @@ function fakeTree(): KeyTreeWindow {
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {
+  setActivePinia(createPinia());
   everything.value = all;
   vi.stubGlobal('ResizeObserver', Observer);
   vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(440);

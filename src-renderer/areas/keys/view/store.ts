@@ -25,7 +25,6 @@ export type Question =
     }
   | { readonly about: 'changeLease'; readonly key: KeyValue }
   | { readonly about: 'copyValue'; readonly key: KeyValue }
-  | { readonly about: 'duplicateFolder'; readonly prefix: Uint8Array }
   | { readonly about: 'schemas'; readonly path: Uint8Array }
   | { readonly about: 'subtree'; readonly prefix: Uint8Array }
   | { readonly about: 'removeKey'; readonly key: Uint8Array }
