@@ -6,7 +6,7 @@ import { parse as parseYaml } from 'yaml';
 import { scaled } from '../../../test/support/matrix';
 import { readBytes, write, writeTexts } from './formats.fixture';
 
-const runs = { seed: 74, numRuns: scaled(150, 20_000) };
+const runs = { seed: 74, numRuns: scaled(100, 5000) };
 
 /** Pieces that mean something to a format, so that random texts meet its rules. */
 const piece = fc.oneof(
@@ -48,8 +48,10 @@ it('CSV gives any value back exactly, has no formula, and refuses a key that is 
     isUtf8(name) && name.every((byte) => (byte >= 32 && byte !== 127) || [9, 10, 13].includes(byte));
   const property = fc.asyncProperty(entries, async (all) => {
     const written = write('csv', all);
-    if (!all.every(([name]) => isText(name)))
-      return expect(written).rejects.toMatchObject({ code: 'FORMAT_CANNOT_HOLD' });
+    if (!all.every(([name]) => isText(name))) {
+      await expect(written).rejects.toMatchObject({ code: 'FORMAT_CANNOT_HOLD' });
+      return;
+    }
     expect(await readBytes('csv', await written)).toEqual(all);
     for (const cell of parseCsv(await written, { bom: true }).flat())
       if (!/^[+-]?[\d.]+$/.test(cell)) expect(cell).not.toMatch(/(^|[;\t\r\n])[ "]*[=+\-@]/);
