@@ -1,8 +1,11 @@
-import { type ExportRequest, FILE_PIECE, type KeyFile } from '@shared/contract/sources';
+import type { Job } from '@shared/contract/jobs';
+import { type ExportRequest, type ExportTarget, FILE_PIECE, type KeyFile } from '@shared/contract/sources';
 import { effectScope, watchEffect } from 'vue';
 import { useJobs } from '../jobs/jobs';
+import { titleOf } from '../jobs/words';
 import { engine, engineInfo } from '../rpc/engine';
 import { chooseFile, download } from '../ui/files';
+import { showToast } from '../ui/overlays/toast';
 import { announceFailure } from '../words/announce';
 
 /* Files of keys get to and from the engine by their path where the host has file dialogs, and otherwise in pieces. */
@@ -29,24 +32,34 @@ export async function keyFileOf(file: File): Promise<KeyFile> {
 
 /**
  * Starts an export and returns its job; null when the user cancels. The desktop app asks where to save it. A browser
- * downloads it as `name` when the job is done.
+ * downloads it as `name` when the job is done. A toast says so.
  */
 export async function exportToFile(
   request: Omit<ExportRequest, 'target'>,
   name: string,
 ): Promise<string | null> {
-  if (engineInfo.value?.canPickFiles) {
-    const { path } = await engine.app.pickFile({ title: '', saveAs: name });
-    if (path === null) return null;
-    return (await engine.sources.export({ ...request, target: { kind: 'path', path } })).job;
-  }
-  const { job } = await engine.sources.export({ ...request, target: { kind: 'download', name } });
-  downloadWhenDone(job, name).catch(announceFailure);
+  const target = await chooseTarget(name);
+  if (!target) return null;
+  const { job } = await engine.sources.export({ ...request, target });
+  deliver(job, target).catch(announceFailure);
   return job;
 }
 
-async function downloadWhenDone(job: string, name: string): Promise<void> {
-  if (!(await isDone(job))) return;
+async function chooseTarget(name: string): Promise<ExportTarget | null> {
+  if (!engineInfo.value?.canPickFiles) return { kind: 'download', name };
+  const { path } = await engine.app.pickFile({ title: '', saveAs: name });
+  return path === null ? null : { kind: 'path', path };
+}
+
+/** A job that fails shows in its dialog, or else in the status bar. */
+async function deliver(id: string, target: ExportTarget): Promise<void> {
+  const job = await endOf(id);
+  if (job.status.state !== 'done') return;
+  if (target.kind === 'download') await downloadExport(id, target.name);
+  showToast({ tone: 'ok', title: titleOf(job) });
+}
+
+async function downloadExport(job: string, name: string): Promise<void> {
   // The browser moves large blobs to its disk.
   const pieces: Blob[] = [];
   for (let offset = 0; ;) {
@@ -59,14 +72,14 @@ async function downloadWhenDone(job: string, name: string): Promise<void> {
 }
 
 /** Waits for the end of a job. */
-function isDone(id: string): Promise<boolean> {
+function endOf(id: string): Promise<Job> {
   const jobs = useJobs();
   const scope = effectScope(true);
-  return new Promise<boolean>((resolve) => {
+  return new Promise<Job>((resolve) => {
     scope.run(() =>
       watchEffect(() => {
-        const state = jobs.find(id)?.status.state ?? 'running';
-        if (state !== 'running') resolve(state === 'done');
+        const job = jobs.find(id);
+        if (job && job.status.state !== 'running') resolve(job);
       }),
     );
   }).finally(() => scope.stop());

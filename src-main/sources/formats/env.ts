@@ -8,7 +8,8 @@ import type { FileEntry, FileInput } from './format';
  */
 const BLANK = /[ \t]*(?:#[^\n]*)?(?:\n|$)/y;
 const NAME = /[ \t]*(?:export[ \t]+)?([^\s=#'"]+)[ \t]*=/y;
-const QUOTED = /[ \t]*(?:"([^"\\]*(?:\\[^][^"\\]*)*)"|'([^']*)'|`([^`]*)`)/y;
+/** Double quotes end at the first one that follows an even number of backslashes. */
+const QUOTED = /[ \t]*(?:"([^]*?)"(?<=[^\\](?:\\\\)*")|'([^']*)'|`([^`]*)`)/y;
 const UNQUOTED = /(?![ \t]*["'`])[^\n]*/y;
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '\n': '' };
