@@ -1,0 +1,28 @@
+import { type Compare, deleteOperation, type Operation, putOperation, unchangedSince } from '../../etcd/calls/kv';
+import { type KeyWrite, nameOf, writesOf } from '../rows/row';
+import type { Rows } from '../rows/rows';
+
+/** The writes of some rows, one for each key. Where a key moves away and another takes its place, they become one put. */
+export function writesIn(rows: Rows, indexes: Uint32Array): KeyWrite[] {
+  const writes: KeyWrite[] = [];
+  for (const index of indexes) writes.push(...writesOf(rows.at(index)));
+  if (!rows.isChained) return writes;
+  const byKey = new Map<string, KeyWrite>();
+  for (const write of writes) {
+    const other = byKey.get(nameOf(write.key));
+    const [before, after] = [write.before ?? other?.before ?? null, write.after ?? other?.after ?? null];
+    byKey.set(nameOf(write.key), { key: write.key, before, after });
+  }
+  return [...byKey.values()];
+}
+
+/** A transaction that writes some rows, if each of their keys is as the plan has read it. */
+export function guarded(rows: Rows, indexes: Uint32Array): { compare: Compare[]; success: Operation[] } {
+  const writes = writesIn(rows, indexes);
+  return {
+    compare: writes.map(({ key, before }) => unchangedSince(key, before?.modRevision ?? 0n)),
+    success: writes.map(({ key, after }) =>
+      after ? putOperation({ key, value: after.value, lease: after.lease }) : deleteOperation({ key }),
+    ),
+  };
+}

@@ -1,0 +1,110 @@
+import { randomUUID } from 'node:crypto';
+import { closeSync, fstatSync, mkdirSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileFailure } from '../../base/files/file-failure';
+import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/files/modes';
+import type { Row } from './row';
+import { decodeRow, encodedSize, encodeRow } from './row-codec';
+
+/** What is written or read at once. A smaller spool needs no file. Bytes. */
+const BLOCK = 64 * 1024;
+const NOTHING = Buffer.alloc(0);
+
+/** Rows one after the other, in a file that only its owner can read. Fails as `fileFailure`. */
+export class Spool {
+  readonly #path: string;
+  readonly #isTemporary: boolean;
+  #file: number | null = null;
+  #written = 0;
+  /** Buffers are never filled twice, because rows that were read are views on them. */
+  #tail = NOTHING;
+  #used = 0;
+  #window = { start: 0, bytes: NOTHING };
+
+  private constructor(path: string, isTemporary: boolean) {
+    this.#path = path;
+    this.#isTemporary = isTemporary;
+  }
+
+  /** Its file loses its name as soon as it is open, so the system removes it even when the app is killed. */
+  static temporary(folder: string): Spool {
+    return new Spool(join(folder, `${randomUUID()}.tmp`), true);
+  }
+
+  static create(path: string): Spool {
+    return new Spool(path, false);
+  }
+
+  static open(path: string): Spool {
+    const spool = new Spool(path, false);
+    try {
+      spool.#file = openSync(path, 'r');
+      spool.#written = fstatSync(spool.#file).size;
+    } catch (error) {
+      throw fileFailure(error, path, 'read');
+    }
+    return spool;
+  }
+
+  /** Bytes, and the offset of the next row. */
+  get size(): number {
+    return this.#written + this.#used;
+  }
+
+  append(row: Row): void {
+    const size = encodedSize(row);
+    if (this.#used + size > BLOCK) this.flush();
+    if (this.#used + size > this.#tail.length) {
+      const larger = Buffer.allocUnsafeSlow(Math.max(this.#used + size, Math.min(2 * this.size, BLOCK)));
+      this.#tail.copy(larger, 0, 0, this.#used);
+      this.#tail = larger;
+    }
+    encodeRow(row, this.#tail, this.#used);
+    this.#used += size;
+    if (this.#used > BLOCK) this.flush();
+  }
+
+  /** The row at an offset, and the offset of the next one. */
+  read(offset: number): { readonly row: Row; readonly next: number } {
+    const length = this.#bytes(offset, 4).readUInt32LE(0);
+    return { row: decodeRow(this.#bytes(offset, length)), next: offset + length };
+  }
+
+  flush(): void {
+    if (this.#used === 0) return;
+    try {
+      writeFileSync((this.#file ??= this.#create()), this.#tail.subarray(0, this.#used));
+    } catch (error) {
+      throw fileFailure(error, this.#path, 'write');
+    }
+    this.#written += this.#used;
+    [this.#tail, this.#used] = [NOTHING, 0];
+  }
+
+  close(): void {
+    if (this.#file !== null) closeSync(this.#file);
+    this.#file = null;
+  }
+
+  #create(): number {
+    mkdirSync(dirname(this.#path), { recursive: true, mode: PRIVATE_FOLDER });
+    const file = openSync(this.#path, 'wx+', PRIVATE_FILE);
+    if (this.#isTemporary) unlinkSync(this.#path);
+    return file;
+  }
+
+  #bytes(offset: number, length: number): Buffer {
+    if (offset >= this.#written) return this.#tail.subarray(offset - this.#written, offset - this.#written + length);
+    const { start, bytes } = this.#window;
+    if (offset >= start && offset + length <= start + bytes.length)
+      return bytes.subarray(offset - start, offset - start + length);
+    if (this.#file === null) throw new Error('The spool is closed.');
+    // The window begins at a whole block, so that reading backwards is as quick as reading forwards.
+    const from = offset - (offset % BLOCK);
+    const window = Buffer.allocUnsafeSlow(Math.max(2 * BLOCK, offset + length - from));
+    const read = readSync(this.#file, window, 0, window.length, from);
+    this.#window = { start: from, bytes: window.subarray(0, read) };
+    if (from + read < offset + length) throw new Error(`${this.#path} ends in the middle of a row.`);
+    return window.subarray(offset - from, offset - from + length);
+  }
+}
