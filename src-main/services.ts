@@ -7,6 +7,9 @@ import type { DisposableStore } from './base/lifecycle';
 import { derived, LiveValue } from './base/live';
 import type { Log } from './base/log';
 import { PerConnection } from './base/per-connection';
+import { DirectWrites } from './changes/direct-writes';
+import { Journal } from './changes/journal/journal';
+import type { ChangeWriter } from './changes/writer';
 import { Connections, type LocalConnections } from './connections/connections';
 import { type Etcdctl, etcdctlFor } from './connections/etcdctl-choice';
 import { RemoteConnections } from './connections/remotes';
@@ -51,6 +54,9 @@ export interface EngineServices extends ServicesOptions {
   readonly values: Values;
   readonly bindings: Bindings;
   readonly sources: Sources;
+  /** The user's own changes of keys, and the way to write some without a plan. */
+  readonly journal: Journal;
+  readonly changes: ChangeWriter;
   readonly timelines: Timelines;
   readonly recordings: Recordings;
   readonly workloads: Workloads;
@@ -108,6 +114,8 @@ export async function openServices(
   const connections = new Connections(localConnections(clusters, clients, toolchain), remotes);
   const bindings = new Bindings(dataFolder, (to) => connections.has(to), log);
   const sources = parts.add(await Sources.open(join(dataFolder, 'transfer'), connections));
+  const journal = parts.add(new Journal(join(dataFolder, 'changes'), log));
+  const changes = new DirectWrites(journal, (to) => connections.client(to));
   const timelines = parts.add(new Timelines(clusters, connections));
   return {
     ...options,
@@ -120,6 +128,8 @@ export async function openServices(
     values: parts.add(new Values({ launcher, messageOf: (to, key) => bindings.messageOf(to, key) })),
     bindings,
     sources,
+    journal,
+    changes,
     timelines,
     workloads: parts.add(openWorkloads({ ...options, connections, clusters, timelines })),
     patterns: parts.add(

@@ -1,20 +1,47 @@
-import { Failure } from '../base/failure';
+import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
+import { ListViews, serveLive } from '../rpc/streams';
+import type { Values } from '../values/values';
+import type { ApplyNeeds } from './apply-job';
+import type { PlanNeeds } from './plan';
+import { PlanList, rowValues, shownRows } from './plan-rows';
+import { Plans } from './plans';
+
+type Needs = PlanNeeds & ApplyNeeds & { readonly values: Pick<Values, 'previews'> };
 
 /** Registers the area of changes. */
-export function changesArea(_needs: object, os: Implementer['changes']) {
-  const gone = (): never => {
-    throw new Failure('CHANGE_GONE', {});
-  };
+export function changesArea(needs: Needs, os: Implementer['changes']) {
+  const { journal, values } = needs;
+  const plans = new Plans(needs);
+  const views = new ListViews<number, PlanList>();
   const router = {
-    plan: os.plan.handler(gone),
-    rows: { open: os.rows.open.handler(gone), rows: os.rows.rows.handler(gone) },
-    check: os.check.handler(gone),
-    values: os.values.handler(gone),
-    apply: os.apply.handler(gone),
-    journal: os.journal.handler(gone),
-    undo: os.undo.handler(gone),
-    forget: os.forget.handler(gone),
+    plan: os.plan.handler(({ input, signal }) => {
+      const plan = plans.open(input);
+      return serveLive(plan.state, signal, { dispose: () => plans.close(plan) });
+    }),
+    rows: {
+      open: os.rows.open.handler(({ input, signal }) =>
+        views.open(new PlanList(plans.get(input.plan), input.kinds), signal),
+      ),
+      rows: os.rows.rows.handler(async ({ input, signal }) => {
+        const page = views.rows(input);
+        return { ...page, rows: await shownRows(views.source(input.view).plan, page.rows, values, signal) };
+      }),
+    },
+    check: os.check.handler(({ input }) => {
+      plans.get(input.plan).check(input.rows, input.isChecked);
+    }),
+    values: os.values.handler(({ input, signal }) => rowValues(plans.get(input.plan), input.index, signal)),
+    apply: os.apply.handler(({ input }) => plans.apply(plans.get(input.plan))),
+    journal: os.journal.handler(({ signal }) => serveLive(journal.state, signal)),
+    undo: os.undo.handler(({ input }) => plans.undo(input.change)),
+    forget: os.forget.handler(({ input }) => {
+      journal.remove(journal.ended(input.change));
+    }),
   };
-  return { router };
+  return {
+    router,
+    retain: (isThere) => journal.retain(isThere),
+    dispose: () => plans.dispose(),
+  } satisfies Area<unknown>;
 }

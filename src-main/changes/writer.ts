@@ -3,12 +3,7 @@ import type { ChangeKind } from '@shared/contract/changes';
 import type { Compare, Operation } from '../etcd/calls/kv';
 import type { CallOptions } from '../etcd/client/call-options';
 import type { TxnResponse } from '../etcd/gen/kv_pb';
-
-/** What a key holds. Lease 0 is none. */
-export interface Content {
-  readonly value: Uint8Array;
-  readonly lease: bigint;
-}
+import type { Content } from './rows/row';
 
 /** What a write did to a key; null when the key is absent. */
 export interface Written {
@@ -21,6 +16,11 @@ export interface Transaction {
   readonly compare?: readonly Compare[];
   readonly success: readonly Operation[];
   readonly failure?: readonly Operation[];
+}
+
+export interface CommitOptions extends CallOptions {
+  /** The ID of an earlier change of other keys, to which this one is added. */
+  readonly partOf?: string | undefined;
 }
 
 export interface Committed {
@@ -54,7 +54,7 @@ export interface ChangeWriter {
     connection: ConnectionRef,
     kind: ChangeKind,
     transaction: Transaction,
-    options?: CallOptions,
+    options?: CommitOptions,
   ): Promise<Committed>;
   begin(connection: ConnectionRef, kind: ChangeKind): Recording;
 }

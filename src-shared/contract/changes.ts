@@ -9,7 +9,7 @@ import { connectionSource, keySource } from './sources';
 import { valuePreview } from './values';
 
 /** What is kept for undo, in this run of the app. Keys, old values and new values count. The oldest changes go first. */
-export const UNDO_BUDGET = { bytes: 512 * 2 ** 20, changes: 1000 } as const;
+export const UNDO_BUDGET = { bytes: 512 * 2 ** 20, changes: 200 } as const;
 
 /** In hex. */
 const leaseId = v.pipe(v.string(), v.regex(/^[0-9a-f]{1,16}$/));
@@ -68,8 +68,8 @@ export const planRequest = v.variant('kind', [
   }),
   v.object({ kind: v.literal('lease'), source: connectionSource, lease: v.nullable(leaseId) }),
   /**
-   * Makes the target equal to the source. With `remove`, keys that only the target has are deleted; a listed selection of the
-   * source limits that too. `restore` also brings back the source's leases. Otherwise each key keeps its lease.
+   * Makes the target equal to the source. With `remove`, keys that only the target has are deleted; a selection of the
+   * source limits that too, and under another prefix it deletes nothing. `restore` also brings back the source's leases. Otherwise each key keeps its lease.
    */
   v.object({
     kind: v.picklist(['import', 'compare', 'restore']),
@@ -89,6 +89,8 @@ export const planRequest = v.variant('kind', [
     edits: v.array(edit),
     collisions,
   }),
+  /** Compares two sources, and cannot be applied. Its keys have the prefix of `before`, and its rows no previews. */
+  v.object({ kind: v.literal('diff'), before: keySource, after: keySource }),
   /** Brings back what a change replaced. A key whose value or lease has changed since is a collision. */
   v.object({ kind: v.literal('undo'), change: v.string(), collisions }),
   /** Goes on with a change that is not complete. Its `equal` rows are exactly what was done before. */
@@ -116,8 +118,8 @@ const readyPlan = v.object({
   plan: v.string(),
   /** For `resume`, the kind of the change that goes on. */
   kind: changeKind,
-  /** The connection that is written. */
-  connection: connectionRef,
+  /** The connection that is written; null for a `diff`. */
+  connection: v.nullable(connectionRef),
   counts: rowCounts,
   /** The rows that will be written. At first all but `equal` ones, and collisions only with `overwrite`. */
   checked: rowCounts,
@@ -143,7 +145,7 @@ const planState = v.variant('phase', [
 ]);
 export type PlanState = v.InferOutput<typeof planState>;
 
-/** `preview` has its secrets masked. It is null for a previous value that is too much to keep. `size` is in bytes. */
+/** `preview` has its secrets masked. It is null for a large value, and for one that is not kept. `size` is in bytes. */
 const side = v.object({ preview: v.nullable(valuePreview), size: count, lease: v.nullable(leaseId) });
 
 const planRow = v.object({
@@ -198,7 +200,9 @@ export const changesJobs = {
    * keys had changed since the plan and were left alone; `first` is one of them. One transaction fails with KEYS_CHANGED instead.
    */
   applyChange: {
-    about: v.object({ change: v.string(), action: changeKind, subject: v.string(), total: count }),
+    about: v.object({ change: v.string(), action: changeKind, subject: v.string(), total: count,
+ /** The prefix that is copied or moved. */
+ from: v.exactOptional(v.string()) }),
     steps: {
       transaction: v.object({}),
       batches: v.object({ batches: count }),

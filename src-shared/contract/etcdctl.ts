@@ -14,9 +14,9 @@ export type CommandArea = v.InferOutput<typeof commandArea>;
  * Why no shell can do what an action did. `nul`: no program argument can hold a NUL. `chosenId`: etcdctl cannot
  * ask for a lease with a given ID. `leadingDash`: `etcdctl watch` takes a key that begins with a dash for an
  * option. `cut`: a value of more than 64 KiB was not kept; the line has its start. `keptNewer`: `etcdctl del` cannot keep
- * the keys that were created after a revision.
+ * the keys that were created after a revision. `firstKeys`: the change is too large for one line, which has only its first keys.
  */
-export const commandCaveat = v.picklist(['nul', 'chosenId', 'leadingDash', 'cut', 'keptNewer']);
+export const commandCaveat = v.picklist(['nul', 'chosenId', 'leadingDash', 'cut', 'keptNewer', 'firstKeys']);
 export type CommandCaveat = v.InferOutput<typeof commandCaveat>;
 
 const seq = v.pipe(v.number(), v.integer(), v.minValue(0));

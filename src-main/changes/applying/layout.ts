@@ -57,19 +57,19 @@ export interface LayoutNeeds {
 /** One transaction if the rows fit into one, and batches otherwise. Asks the server for its limits. */
 export async function layoutOf(rows: Rows, indexes: Uint32Array, needs: LayoutNeeds): Promise<Layout> {
   if (indexes.length <= 1) return { kind: 'flat' };
-  const { limits } = needs;
+  const { limits, signal } = needs;
   const operations = indexes.reduce((sum, index) => sum + operationsAt(rows, index), 0);
   const bytes = indexes.reduce((sum, index) => sum + rows.weightAt(index), HEADER);
-  const flat = await limits.operations(Math.min(operations, BATCH.operations));
+  const flat = await limits.operations(Math.min(operations, BATCH.operations), signal);
   if (operations <= MAX_GUARDED_KEYS && bytes <= MAX_REQUEST_BYTES) {
     if (operations <= flat) {
-      if (await limits.allowsBytes(bytes)) return { kind: 'flat' };
+      if (await limits.allowsBytes(bytes, signal)) return { kind: 'flat' };
     } else if (needs.mayNest && !rows.isChained) {
       const nested = await nestedLayout(rows, indexes, { operations, bytes }, needs);
       if (nested) return nested;
     }
   }
-  const size = { operations: flat, bytes: await limits.bytes(Math.min(bytes, BATCH.bytes)) };
+  const size = { operations: flat, bytes: await limits.bytes(Math.min(bytes, BATCH.bytes), signal) };
   return { kind: 'batches', size, batches: [...batchesOf(rows, indexes, size)].length };
 }
 
@@ -80,14 +80,14 @@ async function nestedLayout(
   total: BatchSize,
   { client, limits, signal }: LayoutNeeds,
 ): Promise<Layout | null> {
-  const limit = await limits.operations(Math.max(BATCH.operations, 2 * Math.ceil(Math.sqrt(total.operations)) + 2));
+  const limit = await limits.operations(Math.max(BATCH.operations, 2 * Math.ceil(Math.sqrt(total.operations)) + 2), signal);
   const size = { operations: limit >> 1, bytes: Infinity };
   const outer = limit - size.operations;
   if (size.operations < 2 || [...batchesOf(rows, indexes, size)].length > outer) return null;
   const keys = [...indexes].flatMap((index) => writesOf(rows.at(index)).map(({ key }) => key));
   const ranges = rangesAround(keys, outer);
   const guard = ranges.reduce((sum, { key, rangeEnd }) => sum + key.length + rangeEnd.length, 2 * outer * FRAMING);
-  if (!(await limits.allowsBytes(total.bytes + guard))) return null;
+  if (!(await limits.allowsBytes(total.bytes + guard, signal))) return null;
   try {
     const counts = await readEach(ranges, async (each) => {
       const { count } = await range(client, { ...each, countOnly: true }, { signal });

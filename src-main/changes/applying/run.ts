@@ -1,7 +1,6 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
-import { txn } from '../../etcd/calls/kv';
-import { hasReached } from '../../etcd/calls/txn-since';
+import { range, txn } from '../../etcd/calls/kv';
 import type { TxnRequestSchema, TxnResponse } from '../../etcd/gen/kv_pb';
 import { isDone, isUntouched, type Present, readPresent } from '../cluster/present';
 import type { Target } from '../cluster/target';
@@ -47,9 +46,12 @@ export class Run {
   }
 
   /** Waits for a leader, and returns the present revision. WENT_BACK, OTHER_CLUSTER. */
-  check(): Promise<bigint> {
+  async check(): Promise<bigint> {
     const { client, revision, expected } = this.target;
-    return hasReached(client, { key: this.#key, revision }, { signal: this.report.signal, ...expected });
+    const options = { signal: this.report.signal, heldAs: 'Txn', ...expected };
+    const { header } = await range(client, { key: this.#key, countOnly: true }, options);
+    if (!header || header.revision < revision) throw new Failure('WENT_BACK', { revision: String(revision) });
+    return header.revision;
   }
 
   /** Sends a transaction that writes those rows. null when it got no answer. A cancel does not end a call that was sent. */

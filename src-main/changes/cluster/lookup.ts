@@ -15,10 +15,10 @@ export interface Lookup extends Disposable {
   find(keys: readonly Uint8Array[]): Promise<(Entry | null)[]>;
 }
 
-/** What is known beforehand of the keys that will be looked up. `count` is null when it is unknown. */
+/** What is known beforehand of the keys that will be looked up. */
 export interface Sought {
   readonly prefix: Uint8Array;
-  readonly count: number | null;
+  readonly count: number;
   readonly isSorted: boolean;
 }
 
@@ -26,13 +26,11 @@ export interface Sought {
 const FEW = 16;
 /** A page brings about this many keys in the time of one call for a single key. */
 const KEYS_PER_CALL = 8;
-/** Stands in for an unknown count. */
-const LIKELY_KEYS = 1000;
 const ANSWER_BYTES = 8 * 2 ** 20;
 
 /** Reads the keys' folder in pages if they are a good part of it, and otherwise each key by itself. */
 export async function openLookup(target: Target, sought: Sought, signal: AbortSignal): Promise<Lookup> {
-  const count = sought.count ?? LIKELY_KEYS;
+  const { count } = sought;
   if (count <= FEW || !sought.isSorted) return singleReads(target, { signal });
   const { connection, sources } = target;
   const folder = await sources.open({ kind: 'connection', connection, prefix: sought.prefix }, signal);
@@ -42,7 +40,7 @@ export async function openLookup(target: Target, sought: Sought, signal: AbortSi
     await folder.dispose();
     throw error;
   }
-  if (folder.isPartial || (folder.count ?? Infinity) > KEYS_PER_CALL * count) {
+  if (folder.isPartial || folder.count > KEYS_PER_CALL * count) {
     await folder.dispose();
     return singleReads(target, { signal });
   }
@@ -69,7 +67,7 @@ async function findInPages(cursor: Cursor, keys: readonly Uint8Array[]): Promise
 }
 
 /** Reads each key by a call of its own, in any order. */
-export function singleReads(target: Target, options: CallOptions): Lookup {
+function singleReads(target: Target, options: CallOptions): Lookup {
   /** Whether the last answer was cut, so that its keys are known not to be all absent. */
   let wasCut = false;
   return {

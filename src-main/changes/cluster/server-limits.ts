@@ -28,13 +28,13 @@ class Bound {
 
   constructor(
     public accepted: number,
-    private readonly probe: (size: number) => Promise<unknown>,
+    private readonly probe: (size: number, signal: AbortSignal) => Promise<unknown>,
   ) {}
 
-  async allows(size: number): Promise<boolean> {
+  async allows(size: number, signal: AbortSignal): Promise<boolean> {
     if (size <= this.accepted || size >= this.refused) return size <= this.accepted;
     try {
-      await this.probe(size);
+      await this.probe(size, signal);
       this.accepted = Math.max(this.accepted, size);
       return true;
     } catch (error) {
@@ -54,28 +54,28 @@ export class ServerLimits {
   readonly #bytes: Bound;
 
   /** `key` is any key that the user may read. */
-  constructor(client: EtcdClient, key: Uint8Array, signal: AbortSignal) {
-    const ask = (compare: Compare[]) => txn(client, { compare }, { signal });
-    this.#operations = new Bound(1, (count) => ask(Array.from({ length: count }, () => never(key))));
-    this.#bytes = new Bound(SURE_BYTES, (bytes) => ask([hasValue(key, Buffer.alloc(bytes + GRPC_OVERHEAD))]));
+  constructor(client: EtcdClient, key: Uint8Array) {
+    const ask = (compare: Compare[], signal: AbortSignal) => txn(client, { compare }, { signal });
+    this.#operations = new Bound(1, (count, signal) => ask(Array.from({ length: count }, () => never(key)), signal));
+    this.#bytes = new Bound(SURE_BYTES, (bytes, signal) => ask([hasValue(key, Buffer.alloc(bytes + GRPC_OVERHEAD))], signal));
   }
 
   /** The most operations that a transaction may have, up to `wanted`. */
-  async operations(wanted: number): Promise<number> {
+  async operations(wanted: number, signal: AbortSignal): Promise<number> {
     const bound = this.#operations;
-    if (await bound.allows(wanted)) return wanted;
-    while (bound.refused - bound.accepted > 1) await bound.allows((bound.accepted + bound.refused) >> 1);
+    if (await bound.allows(wanted, signal)) return wanted;
+    while (bound.refused - bound.accepted > 1) await bound.allows((bound.accepted + bound.refused) >> 1, signal);
     return bound.accepted;
   }
 
-  allowsBytes(bytes: number): Promise<boolean> {
-    return this.#bytes.allows(bytes);
+  allowsBytes(bytes: number, signal: AbortSignal): Promise<boolean> {
+    return this.#bytes.allows(bytes, signal);
   }
 
   /** A size that a request may have: `wanted`, or at least half of the limit. */
-  async bytes(wanted: number): Promise<number> {
+  async bytes(wanted: number, signal: AbortSignal): Promise<number> {
     let bytes = wanted;
-    while (!(await this.#bytes.allows(bytes))) bytes >>= 1;
+    while (!(await this.#bytes.allows(bytes, signal))) bytes >>= 1;
     return bytes;
   }
 }

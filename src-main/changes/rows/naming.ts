@@ -2,7 +2,6 @@ import { toText } from '@shared/bytes';
 
 /** Enough of a key to find it. Bytes. */
 const NAMED_BYTES = 200;
-const NAMED_KEYS = 5;
 
 /** A key for a failure, a title or the journal. */
 export function keyText(key: Uint8Array): string {
@@ -11,9 +10,10 @@ export function keyText(key: Uint8Array): string {
 
 /** Counts keys and names the first few, for a failure. */
 export class NamedKeys {
+  static readonly MAX = 5;
   readonly data: { count: number; keys: string[] } = { count: 0, keys: [] };
 
   add(key: Uint8Array): void {
-    if (this.data.count++ < NAMED_KEYS) this.data.keys.push(keyText(key));
+    if (this.data.count++ < NamedKeys.MAX) this.data.keys.push(keyText(key));
   }
 }

@@ -145,14 +145,14 @@ export class Rows {
   }
 
   /** The checked rows alone. The caller releases them. */
-  async onlyChecked(signal: AbortSignal): Promise<Rows> {
+  async onlyChecked(): Promise<Rows> {
     const checked = this.checked();
     if (checked.length === this.length) return this.retain();
     const [copy, yielder] = [new Rows(this.#folder), new EventLoopYielder()];
     try {
       for (const index of checked) {
         copy.set(copy.add(this.at(index), this.kindAt(index), true), 'waits', this.is(index, 'waits'));
-        if (yielder.isDue) await yielder.yieldNow(signal);
+        if (yielder.isDue) await yielder.yieldNow();
       }
     } catch (error) {
       copy.release();

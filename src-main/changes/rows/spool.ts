@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { closeSync, fstatSync, mkdirSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, fstatSync, fsync, mkdirSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileFailure } from '../../base/files/file-failure';
+import { promisify } from 'node:util';
+import { fileFailure, withFileFailures } from '../../base/files/file-failure';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/files/modes';
 import type { Row } from './row';
 import { decodeRow, encodedSize, encodeRow } from './row-codec';
@@ -17,7 +18,7 @@ export class Spool {
   #file: number | null = null;
   #written = 0;
   /** Buffers are never filled twice, because rows that were read are views on them. */
-  #tail = NOTHING;
+  #tail: Buffer = NOTHING;
   #used = 0;
   #window = { start: 0, bytes: NOTHING };
 
@@ -79,6 +80,13 @@ export class Spool {
     }
     this.#written += this.#used;
     [this.#tail, this.#used] = [NOTHING, 0];
+  }
+
+  /** Returns when all rows are on the disk. */
+  async sync(): Promise<void> {
+    this.flush();
+    const file = this.#file;
+    if (file !== null) await withFileFailures(this.#path, 'write', () => promisify(fsync)(file));
   }
 
   close(): void {

@@ -24,6 +24,7 @@ export default {
     chosenId: 'etcdctl cannot ask for a lease with a given ID: it only takes the seconds.',
     leadingDash: 'etcdctl mistakes a watched key that starts with a dash for an option.',
     cut: 'A value of more than 64 KiB was not kept in this log: the line has only its start.',
+    firstKeys: 'This change is too large for one line. The line writes only its first keys.',
     keptNewer:
       'Quorate deleted only the keys that existed when it counted them. This line would delete newer keys too.',
   },

@@ -1,0 +1,25 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { Change } from '@shared/contract/changes';
+import type { Rows } from '../rows/rows';
+
+/** Where a copy or a move takes its keys from. `prefix` is escaped, as shown. */
+export interface Origin {
+  readonly connection: ConnectionRef;
+  readonly prefix: string;
+}
+
+/** A change in the journal. */
+export interface JournalEntry {
+  /** Set it through `Journal.update`. */
+  change: Change;
+  /** null when they are not kept, or only in the saved change. */
+  rows: Rows | null;
+  /** The rows that were sent without an answer. */
+  readonly unsure: Set<number>;
+  /** The cluster that was written, 0 when it is unknown, and the revision that it had reached by then. */
+  clusterId: bigint;
+  readonly revision: bigint;
+  readonly origin: Origin | null;
+  /** Whether its guard on ranges kept failing, so that it should go on in batches. */
+  isRangeBusy: boolean;
+}
