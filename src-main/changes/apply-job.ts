@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
+import { prefixEnd } from '@shared/bytes';
 import type { JobResult } from '@shared/contract/jobs';
 import { type Recorder, recorded } from '../base/etcdctl/recorder';
 import { isFailure } from '../base/failure';
 import { namingPermitted } from '../etcd/calls/grants';
-import { prefixEnd } from '@shared/bytes';
 import type { Jobs } from '../jobs/jobs';
 import type { JobReport } from '../jobs/running-job';
 import { tooLarge, writeBatches } from './applying/batches';
@@ -58,7 +58,14 @@ export async function startApplying(plan: Approved, needs: ApplyNeeds): Promise<
   journal.add(entry);
   const job = jobs.run({
     kind: 'applyChange',
-    about: { change: id, action: kind, subject, total, ...(origin && { from: origin.prefix }) },
+    about: {
+      change: id,
+      action: kind,
+      subject,
+      total,
+      ...(origin && { from: origin.from, to: origin.to }),
+      ...(origin?.isPartial && { only: 'permitted' }),
+    },
     connection: target.connection,
     ...(origin && { source: origin.connection }),
     work: async (report) => {
@@ -103,7 +110,11 @@ async function apply(
   if (rows.length > 0) await journal.saved.save(entry, rows, signal);
   if (plan.resumes) supersede(plan.resumes, journal);
   if (rows.length === 0) return { written, count: 0 };
-  const run = new Run(target, rows, entry.unsure, { signal, onWritten, onSettling: () => step('settling', {}) });
+  const run = new Run(target, rows, entry.unsure, {
+    signal,
+    onWritten,
+    onSettling: () => step('settling', {}),
+  });
   const action = { connection: target.connection, area: 'keys', command: commandOf(rows) } as const;
   const { prefix } = rows.keys;
   await recorded(commands, { ...action, isPartlyDone: () => written > 0 }, () =>
@@ -117,10 +128,15 @@ async function apply(
   return { written, count, ...(keys[0] !== undefined && { first: keys[0] }) };
 }
 
-async function write(run: Run, { rows, target, layout, limits }: Approved, signal: AbortSignal): Promise<void> {
+async function write(
+  run: Run,
+  { rows, target, layout, limits }: Approved,
+  signal: AbortSignal,
+): Promise<void> {
   await target.client.held.holdJob('Txn', signal);
   await run.check();
-  if (layout.kind !== 'batches') return writeTransaction(run, layout.kind === 'nested' ? layout : null, signal);
+  if (layout.kind !== 'batches')
+    return writeTransaction(run, layout.kind === 'nested' ? layout : null, signal);
   const all = rows.checked();
   const largest = all.reduce((most, index) => (rows.weightAt(index) > rows.weightAt(most) ? index : most));
   if (!(await limits.allowsBytes(leastBytes(rows, largest), signal))) throw tooLarge(rows, largest);

@@ -55,7 +55,14 @@ class DirectRecording implements Recording {
   ) {
     const nothingYet = { subject: '', written: 0, total: 0, undoes: null, job: null };
     this.entry = {
-      change: { ...about, ...nothingYet, id: this.id, at: new Date().toISOString(), state: 'running', undo: 'possible' },
+      change: {
+        ...about,
+        ...nothingYet,
+        id: this.id,
+        at: new Date().toISOString(),
+        state: 'running',
+        undo: 'possible',
+      },
       rows: new Rows(journal.folder),
       unsure: new Set(),
       clusterId: 0n,
@@ -69,8 +76,15 @@ class DirectRecording implements Recording {
     return this.entry.change.undo === 'possible';
   }
 
-  async commit({ compare = [], success, failure = [] }: Transaction, options?: CallOptions): Promise<Committed> {
-    const request = create(TxnRequestSchema, { compare: [...compare], success: [...success], failure: [...failure] });
+  async commit(
+    { compare = [], success, failure = [] }: Transaction,
+    options?: CallOptions,
+  ): Promise<Committed> {
+    const request = create(TxnRequestSchema, {
+      compare: [...compare],
+      success: [...success],
+      failure: [...failure],
+    });
     const answer =
       this.canUndo &&
       (await txn(this.client, withPrevious(request), options).catch((error: unknown) => {
@@ -130,7 +144,12 @@ class DirectRecording implements Recording {
       journal.add(entry);
     }
     const written = entry.change.written + count;
-    journal.update(entry, { subject: keyText(this.#keys.prefix), written, total: written, ...(undo && { undo }) });
+    journal.update(entry, {
+      subject: keyText(this.#keys.prefix),
+      written,
+      total: written,
+      ...(undo && { undo }),
+    });
   }
 }
 
@@ -139,7 +158,8 @@ function withPrevious({ compare, success, failure }: TxnRequest) {
   const asking = ({ request }: RequestOp): Operation => {
     if (request.case === 'requestPut') return putOperation({ ...request.value, prevKv: true });
     if (request.case === 'requestDeleteRange') return deleteOperation({ ...request.value, prevKv: true });
-    if (request.case === 'requestTxn') return { request: { case: 'requestTxn', value: withPrevious(request.value) } };
+    if (request.case === 'requestTxn')
+      return { request: { case: 'requestTxn', value: withPrevious(request.value) } };
     return { request };
   };
   return { compare, success: success.map(asking), failure: failure.map(asking) };

@@ -87,7 +87,9 @@ export async function shownRows(
 
 /** A value that is secret by its old name stays hidden when it is renamed. */
 function secretName({ key, from }: Row, value: Uint8Array): Uint8Array {
-  return new Uint8Array(from && maskedValue(key, value) === null && maskedValue(from.key, value) !== null ? from.key : key);
+  return new Uint8Array(
+    from && maskedValue(key, value) === null && maskedValue(from.key, value) !== null ? from.key : key,
+  );
 }
 
 /** A previous value that is not kept is read from the cluster. */
@@ -96,7 +98,8 @@ export async function rowValues(plan: Plan, index: number, signal?: AbortSignal)
   if (index >= draft.rows.length) throw new Failure('CHANGE_GONE', {});
   const row = draft.rows.at(index);
   const whole = async (side: Side | null) => {
-    const read = side?.value === null && target ? await readKey(target, row.key, 0n, signal ? { signal } : {}) : null;
+    const read =
+      side?.value === null && target ? await readKey(target, row.key, 0n, signal ? { signal } : {}) : null;
     const value = side?.value ?? read?.result?.value;
     if (!side || !value) return null;
     const masked = maskedValue(secretName(row, value), value);

@@ -74,7 +74,8 @@ export class Plan implements Disposable {
   check(which: { indexes: readonly number[] } | { kinds: readonly RowKind[] }, isChecked: boolean): void {
     const { rows, planned } = this;
     if (this.#isSealed) return;
-    const indexes = 'kinds' in which ? rows.where((at) => which.kinds.includes(rows.kindAt(at))) : which.indexes;
+    const indexes =
+      'kinds' in which ? rows.where((at) => which.kinds.includes(rows.kindAt(at))) : which.indexes;
     for (const index of indexes)
       if (index < rows.length && rows.kindAt(index) !== 'equal') rows.set(index, 'checked', isChecked);
     this.#layout = null;
@@ -92,7 +93,13 @@ export class Plan implements Disposable {
     if (this.#isStopped) throw new Failure('KEYS_COLLIDE', this.collisions());
     this.#isSealed = true;
     const { rows } = this;
-    return { ...planned, ...this.#writer, rows, layout: this.#layout, canUndo: this.#canUndo(rows.checked()) };
+    return {
+      ...planned,
+      ...this.#writer,
+      rows,
+      layout: this.#layout,
+      canUndo: this.#canUndo(rows.checked()),
+    };
   }
 
   /** The keys that collide. For an undone move, those at its target. */
@@ -126,7 +133,13 @@ export class Plan implements Disposable {
       ...{ sources, journal, signal, opened },
       targetOf: (connection, bound) => new Target(connection, connections.client(connection), sources, bound),
       draftFor: (target) =>
-        new Draft(rows, { target, collisions, budget: target ? journal.budget.bytes : Infinity, signal, onProgress }),
+        new Draft(rows, {
+          target,
+          collisions,
+          budget: target ? journal.budget.bytes : Infinity,
+          signal,
+          onProgress,
+        }),
     }).finally(() => opened.dispose());
     await planned.draft.finish();
     const { target } = planned;
@@ -147,7 +160,12 @@ export class Plan implements Disposable {
     if (!this.#writer) return;
     const work = this.#work;
     const { target, limits } = this.#writer;
-    const needs = { client: target.client, limits, mayNest: !planned.resumes?.isRangeBusy, signal: this.#abort.signal };
+    const needs = {
+      client: target.client,
+      limits,
+      mayNest: !planned.resumes?.isRangeBusy,
+      signal: this.#abort.signal,
+    };
     const layout = await layoutOf(this.rows, this.rows.checked(), needs);
     if (work !== this.#work) return;
     this.#layout = layout;
@@ -166,7 +184,14 @@ export class Plan implements Disposable {
     return bytes <= this.needs.journal.budget.bytes && !checked.some((index) => rows.is(index, 'unkept'));
   }
 
-  #publish({ kind, target, draft, foreignLeases = 0, sourceRevision = null, isPartial = false }: Planned): void {
+  #publish({
+    kind,
+    target,
+    draft,
+    foreignLeases = 0,
+    sourceRevision = null,
+    isPartial = false,
+  }: Planned): void {
     const { rows } = this;
     const checked = rows.checked();
     this.state.value = {
@@ -189,7 +214,10 @@ export class Plan implements Disposable {
     if (this.#abort.signal.aborted) return;
     const { log } = this.needs;
     if (isFailure(error)) log.info('a plan failed', { code: error.code, cause: causeText(error) });
-    else log.error('a plan failed unexpectedly', { stack: error instanceof Error ? error.stack : errorText(error) });
+    else
+      log.error('a plan failed unexpectedly', {
+        stack: error instanceof Error ? error.stack : errorText(error),
+      });
     this.state.value = { phase: 'failed', plan: this.id, failure: failureOf(error) };
   }
 }

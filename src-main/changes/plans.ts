@@ -32,7 +32,8 @@ export class Plans implements Disposable {
 
   /** A second call returns the same job. */
   apply(plan: Plan): Promise<Started> {
-    const started = this.#started.get(plan) ?? plan.approve().then((approved) => startApplying(approved, this.needs));
+    const started =
+      this.#started.get(plan) ?? plan.approve().then((approved) => startApplying(approved, this.needs));
     this.#started.set(plan, started);
     return started;
   }

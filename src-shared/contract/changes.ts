@@ -200,9 +200,16 @@ export const changesJobs = {
    * keys had changed since the plan and were left alone; `first` is one of them. One transaction fails with KEYS_CHANGED instead.
    */
   applyChange: {
-    about: v.object({ change: v.string(), action: changeKind, subject: v.string(), total: count,
- /** The prefix that is copied or moved. */
- from: v.exactOptional(v.string()) }),
+    about: v.object({
+      change: v.string(),
+      action: changeKind,
+      subject: v.string(),
+      total: count,
+      /** The prefixes of a copy or a move. With `only`, the user may read just a part of `from`. */
+      from: v.exactOptional(v.string()),
+      to: v.exactOptional(v.string()),
+      only: v.exactOptional(v.literal('permitted')),
+    }),
     steps: {
       transaction: v.object({}),
       batches: v.object({ batches: count }),

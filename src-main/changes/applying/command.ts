@@ -26,5 +26,8 @@ export function commandOf(rows: Rows): EtcdctlCommand {
 
 function lineOf({ key, after }: KeyWrite): string {
   if (!after) return operation('del', [], [key]);
-  return operation('put', after.lease === 0n ? [] : [`--lease=${after.lease.toString(16)}`], [key, after.value]);
+  return operation('put', after.lease === 0n ? [] : [`--lease=${after.lease.toString(16)}`], [
+    key,
+    after.value,
+  ]);
 }

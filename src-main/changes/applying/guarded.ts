@@ -1,4 +1,10 @@
-import { type Compare, deleteOperation, type Operation, putOperation, unchangedSince } from '../../etcd/calls/kv';
+import {
+  type Compare,
+  deleteOperation,
+  type Operation,
+  putOperation,
+  unchangedSince,
+} from '../../etcd/calls/kv';
 import { type KeyWrite, nameOf, writesOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
 

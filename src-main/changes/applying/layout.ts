@@ -80,20 +80,28 @@ async function nestedLayout(
   total: BatchSize,
   { client, limits, signal }: LayoutNeeds,
 ): Promise<Layout | null> {
-  const limit = await limits.operations(Math.max(BATCH.operations, 2 * Math.ceil(Math.sqrt(total.operations)) + 2), signal);
+  const limit = await limits.operations(
+    Math.max(BATCH.operations, 2 * Math.ceil(Math.sqrt(total.operations)) + 2),
+    signal,
+  );
   const size = { operations: limit >> 1, bytes: Infinity };
   const outer = limit - size.operations;
   if (size.operations < 2 || [...batchesOf(rows, indexes, size)].length > outer) return null;
   const keys = [...indexes].flatMap((index) => writesOf(rows.at(index)).map(({ key }) => key));
   const ranges = rangesAround(keys, outer);
-  const guard = ranges.reduce((sum, { key, rangeEnd }) => sum + key.length + rangeEnd.length, 2 * outer * FRAMING);
+  const guard = ranges.reduce(
+    (sum, { key, rangeEnd }) => sum + key.length + rangeEnd.length,
+    2 * outer * FRAMING,
+  );
   if (!(await limits.allowsBytes(total.bytes + guard, signal))) return null;
   try {
     const counts = await readEach(ranges, async (each) => {
       const { count } = await range(client, { ...each, countOnly: true }, { signal });
       return { result: Number(count), bytes: 0 };
     });
-    return counts.reduce((sum, count) => sum + count) <= MAX_GUARDED_KEYS ? { kind: 'nested', size, ranges } : null;
+    return counts.reduce((sum, count) => sum + count) <= MAX_GUARDED_KEYS
+      ? { kind: 'nested', size, ranges }
+      : null;
   } catch (error) {
     // The user may read the keys, but not all that lies between them.
     if (isRefusal(error)) return null;
@@ -104,7 +112,10 @@ async function nestedLayout(
 /** Up to `max` ranges that cover the keys. It cuts where neighbours share the least, since other keys are most likely there. */
 function rangesAround(keys: readonly Uint8Array[], max: number): KeyRange[] {
   const sorted = keys.toSorted((some, other) => Buffer.compare(some, other));
-  const gaps = sorted.map((key, at) => ({ at, shared: at === 0 ? -1 : sharedLength(key, sorted[at - 1] ?? key) }));
+  const gaps = sorted.map((key, at) => ({
+    at,
+    shared: at === 0 ? -1 : sharedLength(key, sorted[at - 1] ?? key),
+  }));
   const starts = gaps
     .sort((some, other) => some.shared - other.shared)
     .slice(0, max)

@@ -55,12 +55,19 @@ export class Run {
   }
 
   /** Sends a transaction that writes those rows. null when it got no answer. A cancel does not end a call that was sent. */
-  async send(request: MessageInitShape<typeof TxnRequestSchema>, indexes: Uint32Array): Promise<TxnResponse | null> {
+  async send(
+    request: MessageInitShape<typeof TxnRequestSchema>,
+    indexes: Uint32Array,
+  ): Promise<TxnResponse | null> {
     const { signal } = this.report;
     signal.throwIfAborted();
     try {
       const recheck = async () => void (await this.check());
-      const answer = await txn(this.target.client, request, { unsent: signal, recheck, ...this.target.expected });
+      const answer = await txn(this.target.client, request, {
+        unsent: signal,
+        recheck,
+        ...this.target.expected,
+      });
       if (this.unsure.size === 0) this.#unanswered = null;
       return answer;
     } catch (error) {

@@ -36,12 +36,16 @@ async function sendFlat(run: Run, open: Uint32Array): Promise<boolean> {
  * The outer guard proves that no key was put since the inspection. It cannot see a deletion, so each batch inside also
  * guards its own keys. If a key was deleted in that moment, the rest of its batch follows in a second transaction.
  */
-async function sendNested(run: Run, { open, revision }: Inspection, { size, ranges }: Nested): Promise<boolean> {
+async function sendNested(
+  run: Run,
+  { open, revision }: Inspection,
+  { size, ranges }: Nested,
+): Promise<boolean> {
   const batches = [...batchesOf(run.rows, open, size)];
   const compare = ranges.map((keys) => noPutsAfter(keys, revision));
-  const success = batches.map(
-    (batch): Operation => ({ request: { case: 'requestTxn', value: guarded(run.rows, batch) } }),
-  );
+  const success = batches.map((batch): Operation => ({
+    request: { case: 'requestTxn', value: guarded(run.rows, batch) },
+  }));
   const answer = await run.send({ compare, success }, open);
   if (!answer?.succeeded) return false;
   const refused: Uint32Array[] = [];
@@ -58,7 +62,12 @@ async function sendNested(run: Run, { open, revision }: Inspection, { size, rang
  * Older servers check neither permissions (3.4.23) nor the quota (3.5.30) inside a nested transaction. So each batch is first
  * sent by itself, with a guard that never holds: the server checks both, and writes nothing.
  */
-function rehearse({ rows, target }: Run, open: Uint32Array, { size }: Nested, signal: AbortSignal): Promise<void> {
+function rehearse(
+  { rows, target }: Run,
+  open: Uint32Array,
+  { size }: Nested,
+  signal: AbortSignal,
+): Promise<void> {
   const compare = [never(rows.at(0).key)];
   return pipelined(batchesOf(rows, open, size), async (batch) => {
     const request = { compare, success: guarded(rows, batch).success };

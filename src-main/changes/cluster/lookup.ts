@@ -72,7 +72,8 @@ function singleReads(target: Target, options: CallOptions): Lookup {
   let wasCut = false;
   return {
     async find(keys) {
-      if (keys.length > FEW && !wasCut && (await areAbsent(target, keys, options))) return keys.map(() => null);
+      if (keys.length > FEW && !wasCut && (await areAbsent(target, keys, options)))
+        return keys.map(() => null);
       const found: (Entry | null)[] = [];
       for (let bytes = 0; found.length < keys.length && bytes < ANSWER_BYTES;) {
         const some = keys.slice(found.length, found.length + (bytes > 1024 * found.length ? FEW : 4 * FEW));
@@ -96,11 +97,19 @@ export async function readKey(target: Target, key: Uint8Array, revision: bigint,
 }
 
 /** One count tells that, if there is no other key between them. */
-async function areAbsent(target: Target, keys: readonly Uint8Array[], options: CallOptions): Promise<boolean> {
+async function areAbsent(
+  target: Target,
+  keys: readonly Uint8Array[],
+  options: CallOptions,
+): Promise<boolean> {
   const key = keys.reduce((least, each) => (Buffer.compare(each, least) < 0 ? each : least));
   const last = keys.reduce((most, each) => (Buffer.compare(each, most) > 0 ? each : most));
   try {
-    const { count, header } = await range(target.client, { key, rangeEnd: nextKey(last), countOnly: true }, options);
+    const { count, header } = await range(
+      target.client,
+      { key, rangeEnd: nextKey(last), countOnly: true },
+      options,
+    );
     target.noteRead(header?.revision ?? 0n);
     return count === 0n;
   } catch (error) {

@@ -56,15 +56,23 @@ export class ServerLimits {
   /** `key` is any key that the user may read. */
   constructor(client: EtcdClient, key: Uint8Array) {
     const ask = (compare: Compare[], signal: AbortSignal) => txn(client, { compare }, { signal });
-    this.#operations = new Bound(1, (count, signal) => ask(Array.from({ length: count }, () => never(key)), signal));
-    this.#bytes = new Bound(SURE_BYTES, (bytes, signal) => ask([hasValue(key, Buffer.alloc(bytes + GRPC_OVERHEAD))], signal));
+    this.#operations = new Bound(1, (count, signal) =>
+      ask(
+        Array.from({ length: count }, () => never(key)),
+        signal,
+      ),
+    );
+    this.#bytes = new Bound(SURE_BYTES, (bytes, signal) =>
+      ask([hasValue(key, Buffer.alloc(bytes + GRPC_OVERHEAD))], signal),
+    );
   }
 
   /** The most operations that a transaction may have, up to `wanted`. */
   async operations(wanted: number, signal: AbortSignal): Promise<number> {
     const bound = this.#operations;
     if (await bound.allows(wanted, signal)) return wanted;
-    while (bound.refused - bound.accepted > 1) await bound.allows((bound.accepted + bound.refused) >> 1, signal);
+    while (bound.refused - bound.accepted > 1)
+      await bound.allows((bound.accepted + bound.refused) >> 1, signal);
     return bound.accepted;
   }
 

@@ -2,10 +2,13 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Change } from '@shared/contract/changes';
 import type { Rows } from '../rows/rows';
 
-/** Where a copy or a move takes its keys from. `prefix` is escaped, as shown. */
+/** Where a copy or a move takes its keys from. The prefixes are escaped, as shown. */
 export interface Origin {
   readonly connection: ConnectionRef;
-  readonly prefix: string;
+  readonly from: string;
+  readonly to: string;
+  /** Whether the user may read only a part of the source. */
+  readonly isPartial: boolean;
 }
 
 /** A change in the journal. */

@@ -28,7 +28,9 @@ const format = FileFormat.first(
     job: v.nullable(v.string()),
     clusterId: decimal,
     revision: decimal,
-    origin: v.nullable(v.object({ connection: connectionRef, prefix: v.string() })),
+    origin: v.nullable(
+      v.object({ connection: connectionRef, from: v.string(), to: v.string(), isPartial: v.boolean() }),
+    ),
   }),
 );
 

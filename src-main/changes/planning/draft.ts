@@ -86,14 +86,19 @@ export class Draft {
       return;
     }
     const isChecked = kind !== 'collision' || this.options.collisions === 'overwrite';
-    const index = this.rows.add(this.#keptBytes > this.options.budget ? withoutPrevious(row) : row, kind, isChecked);
+    const index = this.rows.add(
+      this.#keptBytes > this.options.budget ? withoutPrevious(row) : row,
+      kind,
+      isChecked,
+    );
     this.#keptBytes += this.rows.bytesAt(index);
     if (row.collision === 'occupied' && row.from && startsWith(row.key, this.fromPrefix))
       this.#occupied.set(nameOf(row.key), index);
   }
 
   #withLivingLeases(row: Wanted): Wanted {
-    const hasEnded = ({ after }: Pick<Row, 'after'>) => after !== null && this.#isAlive.get(after.lease) === false;
+    const hasEnded = ({ after }: Pick<Row, 'after'>) =>
+      after !== null && this.#isAlive.get(after.lease) === false;
     if (this.#isAlive.size === 0 || row.isDone || !writesOf(row).some(hasEnded)) return row;
     this.withoutLease.add(row.key);
     const living = <W extends Pick<Row, 'after'>>(write: W): W =>
@@ -109,7 +114,12 @@ export class Draft {
     const unknown = new Set<bigint>();
     for (const row of wanted)
       for (const lease of [row.after?.lease, row.from?.after?.lease])
-        if (lease && lease !== row.before?.lease && lease !== row.from?.before?.lease && !this.#isAlive.has(lease))
+        if (
+          lease &&
+          lease !== row.before?.lease &&
+          lease !== row.from?.before?.lease &&
+          !this.#isAlive.has(lease)
+        )
           unknown.add(lease);
     await readEach([...unknown], async (id) => {
       try {

@@ -15,7 +15,10 @@ import type { Planned, Planning } from './planner';
 const PART = 64;
 
 /** Plans listed edits. */
-export async function planEdits(request: PlanRequest & { kind: 'edit' }, planning: Planning): Promise<Planned> {
+export async function planEdits(
+  request: PlanRequest & { kind: 'edit' },
+  planning: Planning,
+): Promise<Planned> {
   const { opened, signal } = planning;
   const edits = [...new Map(request.edits.map((edit) => [nameOf(edit.key), edit])).values()];
   edits.sort((some, other) => Buffer.compare(some.key, other.key));
@@ -32,7 +35,12 @@ export async function planEdits(request: PlanRequest & { kind: 'edit' }, plannin
   return { kind: request.as ?? 'edit', target, draft };
 }
 
-async function wantedBy({ key, value, lease, modRevision }: Edit, now: Entry | null, target: Target, signal: AbortSignal) {
+async function wantedBy(
+  { key, value, lease, modRevision }: Edit,
+  now: Entry | null,
+  target: Target,
+  signal: AbortSignal,
+) {
   const content =
     value instanceof Uint8Array
       ? { value, lease: now?.lease ?? 0n }
@@ -43,7 +51,8 @@ async function wantedBy({ key, value, lease, modRevision }: Edit, now: Entry | n
     before: previousOf(now),
     after: content && { value: content.value, lease: chosen || 0n },
     from: null,
-    collision: modRevision !== undefined && BigInt(modRevision) !== (now?.modRevision ?? 0n) ? 'changed' : null,
+    collision:
+      modRevision !== undefined && BigInt(modRevision) !== (now?.modRevision ?? 0n) ? 'changed' : null,
   };
   return { result, bytes: content?.value.length ?? 0 };
 }

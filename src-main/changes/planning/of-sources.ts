@@ -1,4 +1,4 @@
-import { bytesEqual, startsWith } from '@shared/bytes';
+import { bytesEqual, startsWith, toText } from '@shared/bytes';
 import { presentOf } from '@shared/contract/base/connection-ref';
 import type { PlanRequest } from '@shared/contract/changes';
 import type { ConnectionSource } from '@shared/contract/sources';
@@ -6,11 +6,10 @@ import { signedLeaseId } from '@shared/lease-id';
 import { leaseTimeToLive } from '../../etcd/calls/lease';
 import { expectedClusterOf } from '../../etcd/expected-cluster';
 import { isWithin } from '../../etcd/ranges';
-import type { OpenSource } from '../../sources/source';
+import type { OpenConnection, OpenSource } from '../../sources/source';
 import { openLookup } from '../cluster/lookup';
 import type { Target } from '../cluster/target';
 import type { Origin } from '../journal/entry';
-import { keyText } from '../rows/naming';
 import { previousOf } from '../rows/row';
 import type { Wanted } from './draft';
 import { lookedUp, merged, type Pair, renaming } from './pairs';
@@ -19,7 +18,10 @@ import type { Planned, Planning } from './planner';
 type Request<Kind> = PlanRequest & { readonly kind: Kind };
 
 /** Deletes the keys of a source, or gives them a lease. */
-export async function planInPlace(request: Request<'delete' | 'lease'>, planning: Planning): Promise<Planned> {
+export async function planInPlace(
+  request: Request<'delete' | 'lease'>,
+  planning: Planning,
+): Promise<Planned> {
   const { source, target } = await openOwn(request.source, planning);
   const lease = request.kind === 'lease' && request.lease !== null ? signedLeaseId(request.lease) : 0n;
   if (lease !== 0n) await leaseTimeToLive(target.client, lease, { signal: planning.signal });
@@ -52,7 +54,13 @@ export async function planMove(request: Request<'move'>, planning: Planning): Pr
         collision: there && 'occupied',
       })),
     );
-  return { kind: 'move', target, draft, origin: originOf(request.source), ...factsOf(source) };
+  return {
+    kind: 'move',
+    target,
+    draft,
+    origin: originOf(request.source, request.to, source),
+    ...factsOf(source),
+  };
 }
 
 export async function planCopy(request: Request<'copy'>, planning: Planning): Promise<Planned> {
@@ -79,7 +87,14 @@ export async function planCopy(request: Request<'copy'>, planning: Planning): Pr
     }
     await draft.add(wanted);
   }
-  return { kind: 'copy', target, draft, foreignLeases, origin: originOf(request.source), ...factsOf(source) };
+  return {
+    kind: 'copy',
+    target,
+    draft,
+    foreignLeases,
+    origin: originOf(request.source, prefix, source),
+    ...factsOf(source),
+  };
 }
 
 /** Makes a target equal to a source. */
@@ -96,7 +111,9 @@ export async function planSync(
   let pages: AsyncIterable<Pair[]>;
   let { isPartial } = factsOf(source);
   if (request.remove && (!selection || bytesEqual(prefix, source.prefix))) {
-    const present = opened.add(await sources.open({ kind: 'connection', connection, prefix, selection }, signal));
+    const present = opened.add(
+      await sources.open({ kind: 'connection', connection, prefix, selection }, signal),
+    );
     target.noteRead(present.revision);
     isPartial ||= present.isPartial;
     pages = merged(source.pages(planning), renaming(source.prefix, prefix), present.pages(planning));
@@ -143,13 +160,17 @@ async function openOwn(asked: ConnectionSource, { sources, opened, signal, targe
 }
 
 async function pairsOf(source: OpenSource, target: Target, prefix: Uint8Array, { opened, signal }: Planning) {
-  const lookup = opened.add(await openLookup(target, { prefix, count: source.count, isSorted: true }, signal));
+  const lookup = opened.add(
+    await openLookup(target, { prefix, count: source.count, isSorted: true }, signal),
+  );
   return lookedUp(source.pages({ signal }), renaming(source.prefix, prefix), lookup);
 }
 
 /** Known only once the target has been read. */
 function isSameCluster(source: OpenSource, target: Target): boolean {
-  return source.kind === 'connection' && expectedClusterOf(source.readFrom).clusterId === target.expected.clusterId;
+  return (
+    source.kind === 'connection' && expectedClusterOf(source.readFrom).clusterId === target.expected.clusterId
+  );
 }
 
 function factsOf(source: OpenSource) {
@@ -158,6 +179,10 @@ function factsOf(source: OpenSource) {
     : { sourceRevision: null, isPartial: false };
 }
 
-function originOf({ connection, prefix }: ConnectionSource): Origin {
-  return { connection: presentOf(connection), prefix: keyText(prefix) };
+function originOf(
+  { connection, prefix }: ConnectionSource,
+  to: Uint8Array,
+  { isPartial }: OpenConnection,
+): Origin {
+  return { connection: presentOf(connection), from: toText(prefix), to: toText(to), isPartial };
 }

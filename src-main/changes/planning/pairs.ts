@@ -36,7 +36,11 @@ export async function* lookedUp(source: Pages, rename: Rename, target: Lookup): 
 }
 
 /** A pair for each key of either side, in order. */
-export async function* merged(sourcePages: Pages, rename: Rename, targetPages: Pages): AsyncGenerator<Pair[]> {
+export async function* merged(
+  sourcePages: Pages,
+  rename: Rename,
+  targetPages: Pages,
+): AsyncGenerator<Pair[]> {
   const [sources, targets] = [new Cursor(sourcePages), new Cursor(targetPages)];
   try {
     for (;;) {

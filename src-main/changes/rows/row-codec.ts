@@ -8,7 +8,9 @@ import type { KeyWrite, Row } from './row';
 const [BEFORE, KEPT, AFTER] = [1, 2, 4];
 
 function sizeOf({ key, before, after }: KeyWrite): number {
-  return 5 + key.length + (before ? 20 + (before.value?.length ?? 0) : 0) + (after ? 12 + after.value.length : 0);
+  return (
+    5 + key.length + (before ? 20 + (before.value?.length ?? 0) : 0) + (after ? 12 + after.value.length : 0)
+  );
 }
 
 export function encodedSize(row: Row): number {

@@ -43,7 +43,11 @@ export function holds(key: Pick<Previous, 'value' | 'lease'> | null, content: Co
 }
 
 export function withoutPrevious(row: Row): Row {
-  const cut = ({ key, before, after }: KeyWrite) => ({ key, before: before && { ...before, value: null }, after });
+  const cut = ({ key, before, after }: KeyWrite) => ({
+    key,
+    before: before && { ...before, value: null },
+    after,
+  });
   return { ...cut(row), from: row.from && cut(row.from) };
 }
 

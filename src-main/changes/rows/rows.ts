@@ -65,7 +65,11 @@ export class Rows {
     this.#weights[index] = weightOf(row) + (row.from ? weightOf(row.from) : 0);
     this.#flags[index] = rowKinds.indexOf(kind);
     this.set(index, 'checked', isChecked);
-    this.set(index, 'unkept', writesOf(row).some(({ before }) => before?.value === null));
+    this.set(
+      index,
+      'unkept',
+      writesOf(row).some(({ before }) => before?.value === null),
+    );
     this.keys.add(row.key);
     if (row.from) {
       this.fromKeys.add(row.from.key);

@@ -1,5 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { closeSync, fstatSync, fsync, mkdirSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  fstatSync,
+  fsync,
+  mkdirSync,
+  openSync,
+  readSync,
+  unlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { fileFailure, withFileFailures } from '../../base/files/file-failure';
@@ -102,7 +111,8 @@ export class Spool {
   }
 
   #bytes(offset: number, length: number): Buffer {
-    if (offset >= this.#written) return this.#tail.subarray(offset - this.#written, offset - this.#written + length);
+    if (offset >= this.#written)
+      return this.#tail.subarray(offset - this.#written, offset - this.#written + length);
     const { start, bytes } = this.#window;
     if (offset >= start && offset + length <= start + bytes.length)
       return bytes.subarray(offset - start, offset - start + length);
