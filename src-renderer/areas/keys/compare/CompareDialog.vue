@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
-import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import type { FileSource } from '@shared/contract/sources';
 import { computed, reactive, ref, shallowRef, useId, watch } from 'vue';
 import PlaceName from '../../../changes/PlaceName.vue';
@@ -23,18 +23,19 @@ import { useKeys } from '../view/store';
 import { otherKinds, type OtherSide, sourceOf } from './other-side';
 
 /** Asks what to compare a folder with, then opens the review. The folder is the side that would be written. */
-const { connection, prefix } = defineProps<{ connection: ConnectionRef; prefix: Uint8Array }>();
+const { connection: shown, prefix } = defineProps<{ connection: ConnectionRef; prefix: Uint8Array }>();
 const open = defineModel<boolean>('open', { required: true });
+const connection = presentOf(shown);
 const formId = useId();
 const all = useConnection();
 const keys = useKeys();
 
 const options = computed(() => all.connections.map(({ ref, name }) => ({ value: nameOf(ref), label: name })));
 const form = reactive({
-  kind: 'folder' as OtherSide['kind'],
+  kind: ref<OtherSide['kind']>(shown.at === undefined ? 'folder' : 'revision'),
   connection: nameOf(connection),
   prefix: toText(prefix),
-  revision: '',
+  revision: shown.at ?? '',
   filePrefix: '',
 });
 const otherConnection = computed(
