@@ -37,5 +37,6 @@ export function caveatsOf({ withoutLease, isPartial }: ReadyPlan): string[] {
 export function applyText({ kind, checked }: ReadyPlan, name: string): string {
   const isPlain =
     kind === 'put' || kind === 'lease' || kind === 'compare' || kind === 'edit' || kind === 'txn';
-  return t(`changes.apply.${isPlain ? 'any' : kind}`, { name }, countOf(checked, 'all'));
+  const verb = isPlain ? 'any' : kind;
+  return t(`changes.apply.${verb}`, { name }, countOf(checked, 'all'));
 }

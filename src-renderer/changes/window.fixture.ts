@@ -11,6 +11,9 @@ import { dismissToast, toasts } from '../ui/overlays/toast';
 import { clusters, production } from './change.fixture';
 import ChangeDialogs from './ChangeDialogs.vue';
 import { closeReview } from './review';
+// Loaded ahead, so that no test spends its time on them.
+import './JournalDialog.vue';
+import './ReviewDialog.vue';
 
 /** The dialogs of changes on the fake engine, with "production" shown. Call it at the top of a test file. */
 export function changeWindow() {
@@ -45,7 +48,7 @@ export function changeWindow() {
       const pinia = createPinia();
       setActivePinia(pinia);
       local.state.value = { clusters, unreadable: [] };
-      const stubs = { UiDialog: plainDialog, UiVirtualList: firstRows, RowValues: true };
+      const stubs = { UiDialog: plainDialog, UiVirtualList: { extends: firstRows, props: { attributes: Function } }, RowValues: true };
       wrapper = mount(ChangeDialogs, { global: { plugins: [pinia], stubs } });
       useConnection().select(production);
       await settle();
