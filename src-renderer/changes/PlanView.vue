@@ -122,7 +122,13 @@ onMounted(() => rows.value?.focus());
         @check="(which, isChecked) => emit('check', which, isChecked)"
         @show="row = $event"
       />
-      <RowValues v-if="row" v-bind="labels" :plan="plan" :row="row" />
+      <RowValues
+        v-if="row && plan.connection"
+        v-bind="labels"
+        :connection="plan.connection"
+        :plan="plan.plan"
+        :row="row"
+      />
     </div>
   </div>
 </template>

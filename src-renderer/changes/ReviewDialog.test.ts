@@ -35,7 +35,11 @@ async function review(plan: Partial<ReadyPlan> = {}, more: Partial<Review> = {})
   engine.check.mockResolvedValue();
   engine.apply.mockResolvedValue({ job: 'j1', change: 'c1' });
   page.plan.value = planOf(plan);
-  page.rows.rows.value = [rowOf(4, 'new', '/app/a'), rowOf(6, 'changed', '/app/b'), rowOf(9, 'removed', '/app/c')];
+  page.rows.rows.value = [
+    rowOf(4, 'new', '/app/a'),
+    rowOf(6, 'changed', '/app/b'),
+    rowOf(9, 'removed', '/app/c'),
+  ];
   openReview({ title: 'Compare', request: compare, ...more });
   await page.settle();
 }
@@ -48,7 +52,13 @@ async function end(job: JobOf<'applyChange'>): Promise<void> {
 test('names both sides, counts the rows, and says how they will be written', async () => {
   await review();
   expect(page.get('[aria-label=Where]').text()).toMatch(/^staging\s*\/next\/\s*to\s*production\s*\/app\//);
-  expect(page.textsOf('[role=radio]')).toEqual(['All changes 3', 'New 1', 'Changed 1', 'Removed 1', 'Equal 7']);
+  expect(page.textsOf('[role=radio]')).toEqual([
+    'All changes 3',
+    'New 1',
+    'Changed 1',
+    'Removed 1',
+    'Equal 7',
+  ]);
   expect(page.textsOf('[role=option]')).toEqual(['New/app/a', 'Changed/app/b', 'Removed/app/c']);
   expect(page.text()).toContain('One transaction: all or nothing. You can undo it.');
   expect(canPress(APPLY)).toBe(true);

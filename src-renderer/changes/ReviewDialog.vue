@@ -63,6 +63,8 @@ const notes = computed(() => [
   ...(plan.isChoiceLost.value ? [t('changes.review.choiceLost')] : []),
 ]);
 const refusal = computed(() => ready.value && (review.instead ? whyEmpty : refusalOf)(ready.value));
+/** The last text stays while the engine works out the next one, so that it does not flicker at each click. */
+const writing = computed<string>((last) => (ready.value?.writing ? writingText(ready.value) : (last ?? '')));
 const asksName = computed(
   () => ready.value !== null && !refusal.value && !review.instead && mustType(ready.value),
 );
@@ -161,7 +163,7 @@ watch(
         <p v-if="ready && !job" class="mr-auto min-w-0 text-sm text-ink-muted" role="status">
           <template v-if="refusal">{{ refusal }}</template>
           <template v-else-if="!review.instead">
-            {{ writingText(ready) }}
+            {{ writing }}
             <span v-if="ready.canUndo">{{ t('changes.verdict.undo') }}</span>
             <strong v-else class="font-medium text-danger">{{ t('changes.verdict.noUndo') }}</strong>
           </template>
@@ -175,6 +177,7 @@ watch(
         <ChangeButtons v-else-if="job" :id="job.about.change" size="md" />
         <UiButton
           v-else-if="latest && hasChanges"
+          class="transition-opacity! disabled:delay-200"
           :variant="isDestructive ? 'danger' : 'primary'"
           :busy="busy"
           :disabled="!canApply"

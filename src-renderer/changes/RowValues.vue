@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { toText } from '@shared/bytes';
-import type { PlanRow, ReadyPlan, RowValues } from '@shared/contract/changes';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { PlanRow, RowValues } from '@shared/contract/changes';
 import { leaseText } from '@shared/lease-id';
 import { computed, onWatcherCleanup, shallowRef, watch } from 'vue';
 import { t } from '../i18n/text';
@@ -10,8 +11,9 @@ import KeyText from '../values/KeyText.vue';
 import ValueDiff from '../values/ValueDiff.vue';
 
 /** The values of one row. The last row stays until the next one is loaded, so that arrow keys cause no flicker. */
-const { plan, row, beforeLabel, afterLabel } = defineProps<{
-  plan: ReadyPlan;
+const { connection, plan, row, beforeLabel, afterLabel } = defineProps<{
+  connection: ConnectionRef;
+  plan: string;
   row: PlanRow;
   beforeLabel: string;
   afterLabel: string;
@@ -22,7 +24,7 @@ const error = shallowRef<unknown>(null);
 
 async function load(wanted: PlanRow, signal: AbortSignal): Promise<void> {
   try {
-    const values = await engine.changes.values({ plan: plan.plan, index: wanted.index }, { signal });
+    const values = await engine.changes.values({ plan, index: wanted.index }, { signal });
     if (!signal.aborted) [shown.value, error.value] = [{ row: wanted, values }, null];
   } catch (failure) {
     if (!signal.aborted) error.value = failure;
@@ -62,7 +64,7 @@ const leaseNote = computed(() => {
     <ValueDiff
       v-else-if="shown && sides"
       v-bind="sides"
-      :connection="plan.connection"
+      :connection="connection"
       :before-label="beforeLabel"
       :after-label="afterLabel"
     >

@@ -69,7 +69,10 @@ export const failed = (failure: FailureValue): JobStatus<'applyChange'> => ({
   trouble: { kind: 'failure', failure },
 });
 
-export const keysChanged: FailureValue = { code: 'KEYS_CHANGED', data: { count: 3, keys: ['/app/a', '/app/b'] } };
+export const keysChanged: FailureValue = {
+  code: 'KEYS_CHANGED',
+  data: { count: 3, keys: ['/app/a', '/app/b'] },
+};
 
 /** The job of `changeOf()`, after it has written `written` keys. */
 export function changeJob(status: JobStatus<'applyChange'>, written = 0): JobOf<'applyChange'> {

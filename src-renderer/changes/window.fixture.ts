@@ -48,7 +48,11 @@ export function changeWindow() {
       const pinia = createPinia();
       setActivePinia(pinia);
       local.state.value = { clusters, unreadable: [] };
-      const stubs = { UiDialog: plainDialog, UiVirtualList: { extends: firstRows, props: { attributes: Function } }, RowValues: true };
+      const stubs = {
+        UiDialog: plainDialog,
+        UiVirtualList: { extends: firstRows, props: { attributes: Function } },
+        RowValues: true,
+      };
       wrapper = mount(ChangeDialogs, { global: { plugins: [pinia], stubs } });
       useConnection().select(production);
       await settle();

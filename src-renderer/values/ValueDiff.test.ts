@@ -16,7 +16,13 @@ const side = (value: string): Side => ({ key: bytes('/a'), value: bytes(value) }
 
 async function diff(before: Side | null, after: Side | null) {
   const wrapper = mount(ValueDiff, {
-    props: { connection: { kind: 'local', cluster: 'c1' }, before, after, beforeLabel: 'Now', afterLabel: 'After' },
+    props: {
+      connection: { kind: 'local', cluster: 'c1' },
+      before,
+      after,
+      beforeLabel: 'Now',
+      afterLabel: 'After',
+    },
     global: { stubs: { UiDiff: true, UiCodeEditor: true } },
   });
   await flushPromises();

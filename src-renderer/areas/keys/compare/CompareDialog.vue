@@ -82,7 +82,9 @@ function submit(): void {
     <form :id="formId" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
       <PlaceName class="max-w-full self-start" :place="{ kind: 'connection', ...folder }" />
       <div class="flex items-center gap-2">
-        <span class="text-sm font-medium text-ink-muted" aria-hidden="true">{{ t('changes.compare.with') }}</span>
+        <span class="text-sm font-medium text-ink-muted" aria-hidden="true">{{
+          t('changes.compare.with')
+        }}</span>
         <UiSegmented
           v-bind="choice(form, 'kind', otherKinds, (kind) => t(`changes.compare.kinds.${kind}`))"
           :label="t('changes.compare.with')"
@@ -90,7 +92,12 @@ function submit(): void {
       </div>
       <template v-if="form.kind === 'folder'">
         <UiField v-if="options.length > 1" v-slot="{ id }" :label="t('changes.compare.connection')">
-          <UiSelect :id="id" v-model="form.connection" :options="options" :label="t('changes.compare.connection')" />
+          <UiSelect
+            :id="id"
+            v-model="form.connection"
+            :options="options"
+            :label="t('changes.compare.connection')"
+          />
         </UiField>
         <UiField
           v-slot="field"

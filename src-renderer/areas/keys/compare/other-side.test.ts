@@ -9,7 +9,10 @@ const folder = { connection: here, prefix: bytes('/app/') };
 it.each<[OtherSide, object]>([
   [{ kind: 'folder', connection: there, prefix: '/app/' }, { connection: there }],
   [{ kind: 'folder', connection: here, prefix: '/next/' }, { connection: here }],
-  [{ kind: 'revision', revision: ' 1,204' }, { ...folder, revision: '1204' }],
+  [
+    { kind: 'revision', revision: ' 1,204' },
+    { ...folder, revision: '1204' },
+  ],
 ])('%j is a source', (other, source) => {
   expect(sourceOf(other, folder)).toMatchObject(source);
 });
