@@ -2,7 +2,7 @@ import { sortedInSlices } from '../../base/scheduling/slices';
 import type { FileEntry } from '../formats/format';
 import type { Block, Spool } from './spool';
 
-type Batches = AsyncIterable<readonly FileEntry[]>;
+type Batches = AsyncIterable<readonly FileEntry[]> | Iterable<readonly FileEntry[]>;
 
 interface Size {
   readonly entries: number;
@@ -63,7 +63,7 @@ function sizeOf({ key, value }: FileEntry): number {
 }
 
 /** The same entries in batches of the size of a block. */
-async function* regrouped(batches: Batches | Iterable<readonly FileEntry[]>): AsyncGenerator<FileEntry[]> {
+async function* regrouped(batches: Batches): AsyncGenerator<FileEntry[]> {
   let [block, bytes]: [FileEntry[], number] = [[], 0];
   for await (const batch of batches) {
     for (const entry of batch) {
@@ -76,7 +76,7 @@ async function* regrouped(batches: Batches | Iterable<readonly FileEntry[]>): As
   if (block.length > 0) yield block;
 }
 
-async function written(spool: Spool, batches: Batches | Iterable<readonly FileEntry[]>): Promise<Block[]> {
+async function written(spool: Spool, batches: Batches): Promise<Block[]> {
   const blocks = [];
   for await (const entries of regrouped(batches)) blocks.push(await spool.write(entries));
   return blocks;

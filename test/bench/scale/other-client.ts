@@ -19,7 +19,7 @@ const cost = v.object({
 });
 
 /** Starts `other-process.cjs` with the engine's options for gRPC. The result runs one of its ways. */
-export function otherClient({ cluster, parts }: Filled) {
+export function otherClient({ cluster, parts }: Pick<Filled, 'cluster' | 'parts'>) {
   const options = JSON.stringify({
     ...grpcOptions,
     'grpc.max_receive_message_length': -1,
@@ -30,7 +30,7 @@ export function otherClient({ cluster, parts }: Filled) {
   parts.defer(() => void child.kill('SIGKILL'));
   const ended = new AbortController();
   child.once('exit', () => ended.abort());
-  return async (way: 'bare' | 'first' | 'peers' | 'churn' | 'wide', of: object = {}) => {
+  return async (way: 'bare' | 'first' | 'peers' | 'churn' | 'wide' | 'guarded' | 'values', of: object = {}) => {
     child.send({ way, options: of });
     return v.parse(v.tuple([cost]), await once(child, 'message', { signal: ended.signal }))[0];
   };

@@ -53,6 +53,36 @@ const ways = {
   /** Fills a folder with the numbers from 0 on. */
   wide: ({ folder, count }) =>
     write(count, Infinity, (n) => ({ requestPut: { key: Buffer.from(folder + n) } })),
+  /** Creates keys of 38 bytes with values of 100 in byte order, as an import does: 128 in a transaction, each with a guard. */
+  async guarded({ prefix, count, changedEvery }) {
+    let next = 0;
+    const pairOf = (n) => {
+      const digits = String(n).padStart(9, '0');
+      const port = n % changedEvery === 0 ? 9090 : 8080;
+      return {
+        key: Buffer.from(`${prefix}services/${digits.slice(0, 6)}/instances/${digits}`),
+        value: Buffer.from(
+          `{"host":"node-${digits}.eu-west.example.org","port":${port},"weight":100,"zone":"eu-west-1a","up":true}`,
+        ),
+      };
+    };
+    const writer = async () => {
+      while (next < count) {
+        const pairs = Array.from({ length: Math.min(128, count - next) }, () => pairOf(next++));
+        await txn({
+          compare: pairs.map(({ key }) => ({ key, target: 'MOD', modRevision: 0 })),
+          success: pairs.map((requestPut) => ({ requestPut })),
+        });
+      }
+    };
+    await Promise.all(Array.from({ length: WRITERS }, writer));
+    return [];
+  },
+  /** All keys and values of a prefix that ends in a slash, in one answer that is not decoded. */
+  async values({ prefix }) {
+    await range((bytes) => bytes, { key: Buffer.from(prefix), rangeEnd: Buffer.from(`${prefix.slice(0, -1)}0`) });
+    return [];
+  },
   /** One answer, which is not decoded. */
   async bare() {
     await range((bytes) => bytes, all);
