@@ -1,11 +1,12 @@
-import type { DescMethodUnary } from '@bufbuild/protobuf';
+import { create, type DescMethodUnary } from '@bufbuild/protobuf';
 import type { BytesValue, BytesValueSchema } from '@bufbuild/protobuf/wkt';
 import { KeyRun } from '../../base/bytes/key-run';
 import { MalformedMessage, Fields } from '../fields';
-import type { RangeRequest, RangeRequestSchema } from '../gen/kv_pb';
-import { KV } from '../gen/kv_pb';
-import { MAX_OTHER_FIELDS } from '../limits';
-import { decodedHeader, rawOutput } from '../client/answer';
+import type { RangeRequest, RangeRequestSchema, RangeResponse } from '../gen/kv_pb';
+import { KV, RangeResponseSchema } from '../gen/kv_pb';
+import { MAX_FIELDS, MAX_OTHER_FIELDS } from '../limits';
+import { decodeKeyValue } from '../key-value';
+import { decodedBy, decodedHeader, rawOutput } from '../client/answer';
 import type { Landmark } from '../client/lineage';
 
 /**
@@ -16,6 +17,9 @@ export const rawRange: DescMethodUnary<typeof RangeRequestSchema, typeof BytesVa
   ...KV.method.range,
   output: rawOutput(KV.method.range.input, checkPage),
 };
+
+/** Range with a faster decoder, for pages of many keys with their values. */
+export const pageRange = { ...KV.method.range, output: decodedBy(RangeResponseSchema, decodeRange) };
 
 /** Field numbers of RangeResponse, and of a KeyValue's key. */
 const HEADER = 1;
@@ -68,6 +72,19 @@ export function rawPage({ value: bytes }: BytesValue, first: Uint8Array): RawPag
   }
   const lastKey = length === 0 ? null : keyField(new Fields(bytes, last, end)).view();
   return { revision, count, more, length, lastKey, runs: (explain) => runsOf(bytes, first, explain) };
+}
+
+function decodeRange(bytes: Uint8Array): RangeResponse {
+  const answer = create(RangeResponseSchema);
+  const fields = new Fields(bytes, 0, bytes.length);
+  for (let read = 0; fields.next(); read++) {
+    if (read === MAX_FIELDS) throw new MalformedMessage('too-many-fields');
+    if (fields.no === KVS) answer.kvs.push(decodeKeyValue(fields));
+    else if (fields.no === HEADER) answer.header = decodedHeader(fields.view());
+    else if (fields.no === MORE) answer.more = fields.flag;
+    else if (fields.no === COUNT) answer.count = fields.int64;
+  }
+  return answer;
 }
 
 function* runsOf(bytes: Uint8Array, first: Uint8Array, explain?: Explain): Runs {

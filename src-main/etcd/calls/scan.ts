@@ -1,13 +1,14 @@
 import type { KeyRange } from '@shared/contract/keys';
 import { Failure, isFailure } from '../../base/failure';
 import { isTooLarge } from './key-pages';
-import { ALL_KEYS, range } from './kv';
+import { ALL_KEYS } from './kv';
 import { pageLimiter, SAFE_KEYS } from './page-limit';
 import { isOverLimit, keysFor, roomAfter } from './value-pages';
 import type { KeyValue } from '../gen/mvcc_pb';
 import type { EtcdClient } from '../client/client';
 import type { ExpectedCluster } from '../expected-cluster';
 import { endOf, nextKey } from '../ranges';
+import { pageRange } from './raw-range';
 import { ScanEnds } from './scan-ends';
 
 /** Some keys of a scan, in etcd's byte order. */
@@ -131,7 +132,7 @@ async function onePage(
       request.limit === 1n
         ? { extendsDeadline: true }
         : { extendsDeadline: room <= FIRST_SIZE.room, maxBytes: MAX_OVER * room };
-    return await range(client, request, { signal, deadlineMs: PAGE_DEADLINE_MS, ...bounds });
+    return await client.call(pageRange, request, { signal, deadlineMs: PAGE_DEADLINE_MS, ...bounds });
   } catch (error) {
     if (isFailure(error) && error.code === 'REVISION_COMPACTED')
       throw new Failure('SCAN_COMPACTED', {}, { cause: error });

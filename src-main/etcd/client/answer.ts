@@ -34,6 +34,13 @@ export function rawOutput<I extends DescMessage>(
   return output;
 }
 
+/** The output of a call whose answers `decode` reads, in place of the generic decoder. */
+export function decodedBy<O extends DescMessage>(schema: O, decode: (bytes: Uint8Array) => MessageShape<O>): O {
+  const output = { ...schema };
+  decoders.set(output, decode);
+  return output;
+}
+
 /** Rejects when the answer is damaged, and as `signal` does. */
 type Check = (bytes: Uint8Array, signal: AbortSignal | undefined) => Promise<void>;
 

@@ -1,5 +1,6 @@
 import { MalformedMessage, Fields } from '../fields';
 import { type Event, Event_EventType, type KeyValue } from '../gen/mvcc_pb';
+import { decodeKeyValue } from '../key-value';
 import { MAX_OTHER_FIELDS } from '../limits';
 
 /** The field number of the events in a response of a watch. */
@@ -7,8 +8,6 @@ export const EVENTS = 11;
 
 /** A larger run is decoded again on delivery, because decoded events take over ten times the memory of their bytes. */
 const MAX_KEPT = 256;
-
-const none: Uint8Array = new Uint8Array(0);
 
 /** Events of a response, at least one. */
 export class EventRun implements Iterable<Event> {
@@ -104,35 +103,3 @@ function decodeEvent(at: Fields): Event {
   return { $typeName: 'mvccpb.Event', type, kv, prevKv };
 }
 
-function decodeKeyValue(at: Fields): KeyValue {
-  const fields = at.inside();
-  let key = none;
-  let value = none;
-  let createRevision = 0n;
-  let modRevision = 0n;
-  let version = 0n;
-  let lease = 0n;
-  for (let count = 0; fields.next(); count++) {
-    if (count === MAX_OTHER_FIELDS) throw new MalformedMessage('too-many-fields');
-    switch (fields.no) {
-      case 1:
-        key = fields.view();
-        break;
-      case 2:
-        createRevision = fields.int64;
-        break;
-      case 3:
-        modRevision = fields.int64;
-        break;
-      case 4:
-        version = fields.int64;
-        break;
-      case 5:
-        value = fields.view();
-        break;
-      case 6:
-        lease = fields.int64;
-    }
-  }
-  return { $typeName: 'mvccpb.KeyValue', key, createRevision, modRevision, version, value, lease };
-}

@@ -164,7 +164,8 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
     });
     const { job, ended, file } = start('/many/');
     const cancelling = jobs.state.onChange(() => {
-      if (jobs.state.value.jobs.at(-1)?.progress) void jobs.cancel(job);
+      const { progress, status } = jobs.state.value.jobs.at(-1) ?? {};
+      if (progress && status?.state === 'running' && !status.cancelling) queueMicrotask(() => void jobs.cancel(job));
     });
     expect(await ended).toMatchObject({ state: 'cancelled' });
     await cancelling.dispose();
