@@ -35,7 +35,10 @@ export function rawOutput<I extends DescMessage>(
 }
 
 /** The output of a call whose answers `decode` reads, in place of the generic decoder. */
-export function decodedBy<O extends DescMessage>(schema: O, decode: (bytes: Uint8Array) => MessageShape<O>): O {
+export function decodedBy<O extends DescMessage>(
+  schema: O,
+  decode: (bytes: Uint8Array) => MessageShape<O>,
+): O {
   const output = { ...schema };
   decoders.set(output, decode);
   return output;

@@ -102,4 +102,3 @@ function decodeEvent(at: Fields): Event {
   if (!kv || kv.key.length === 0) throw new MalformedMessage('no-key');
   return { $typeName: 'mvccpb.Event', type, kv, prevKv };
 }
-

@@ -7,7 +7,10 @@ import { pickedRanges, rangeTest } from './picked-ranges';
 const BYTES = [0, 1, 0xff];
 const path = (minLength: number) =>
   fc.array(fc.constantFrom(...BYTES), { minLength, maxLength: 3 }).map((bytes) => Uint8Array.from(bytes));
-const listed = fc.record({ keys: fc.array(path(1), { maxLength: 5 }), folders: fc.array(path(0), { maxLength: 5 }) });
+const listed = fc.record({
+  keys: fc.array(path(1), { maxLength: 5 }),
+  folders: fc.array(path(0), { maxLength: 5 }),
+});
 
 /** All keys of up to four such bytes, in order. */
 function keysAfter(start: readonly number[]): Uint8Array[] {

@@ -18,14 +18,23 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 async function fileOf(keys: readonly string[], value = 'v') {
-  const lines = [{ format: 'quorate-keys', version: 1 }, ...keys.map((key) => ({ key, value })), { end: true }];
+  const lines = [
+    { format: 'quorate-keys', version: 1 },
+    ...keys.map((key) => ({ key, value })),
+    { end: true },
+  ];
   const path = join(folder, 'keys');
   await writeFile(path, lines.map((line) => JSON.stringify(line)).join('\n'));
   return { path, name: 'keys' };
 }
 
 async function opened(keys: readonly string[], { prefix = '', value = 'v' } = {}) {
-  const source = { kind: 'file', file: await fileOf(keys, value), format: 'quorate', prefix: Buffer.from(prefix) } as const;
+  const source = {
+    kind: 'file',
+    file: await fileOf(keys, value),
+    format: 'quorate',
+    prefix: Buffer.from(prefix),
+  } as const;
   const file = await openFile(source, join(folder, 'spool'), signal);
   onTestFinished(() => file.dispose());
   return file;
@@ -53,7 +62,11 @@ describe('a file as a source', () => {
   it('takes only the keys of its prefix, and sums them up', async () => {
     const { summary } = await opened(['/b', '/a/x2', '/a/x1'], { prefix: '/a' });
     expect(summary.keys).toBe(2);
-    expect([summary.common, ...summary.first].map((key) => String(Buffer.from(key)))).toEqual(['/a/x', '/a/x1', '/a/x2']);
+    expect([summary.common, ...summary.first].map((key) => String(Buffer.from(key)))).toEqual([
+      '/a/x',
+      '/a/x1',
+      '/a/x2',
+    ]);
   });
 
   it('keeps its keys when the file is deleted, and shows no copy on disk', async () => {
@@ -76,7 +89,10 @@ describe('a file as a source', () => {
 
   it('refuses a masked value', async () => {
     const value = String(markedAsMasked('***'));
-    await expect(opened(['a'], { value })).rejects.toMatchObject({ code: 'KEY_FILE_MASKED', data: { key: 'a' } });
+    await expect(opened(['a'], { value })).rejects.toMatchObject({
+      code: 'KEY_FILE_MASKED',
+      data: { key: 'a' },
+    });
   });
 
   it('is recognised by its content', async () => {
@@ -84,18 +100,28 @@ describe('a file as a source', () => {
   });
 
   it('says so when the path is a folder', async () => {
-    await expect(recogniseFile({ path: folder, name: 'folder' })).rejects.toMatchObject({ code: 'PATH_TAKEN' });
+    await expect(recogniseFile({ path: folder, name: 'folder' })).rejects.toMatchObject({
+      code: 'PATH_TAKEN',
+    });
   });
 });
 
 it('a sort in several runs keeps every entry, and the order of equal keys', async () => {
-  const stretch = fc.record({ start: fc.nat(5000), step: fc.integer({ min: -3, max: 3 }), length: fc.nat(2500) });
+  const stretch = fc.record({
+    start: fc.nat(5000),
+    step: fc.integer({ min: -3, max: 3 }),
+    length: fc.nat(2500),
+  });
   await fc.assert(
     fc.asyncProperty(fc.array(stretch, { maxLength: 5 }), async (stretches) => {
       const names = stretches.flatMap(({ start, step, length }) =>
         Array.from({ length }, (_, at) => 20_000 + start + at * step),
       );
-      const entries = names.map((name, line) => ({ key: Buffer.from(String(name)), value: Buffer.of(), line }));
+      const entries = names.map((name, line) => ({
+        key: Buffer.from(String(name)),
+        value: Buffer.of(),
+        line,
+      }));
       const spool = await Spool.open(join(folder, 'spool'));
       onTestFinished(() => spool.dispose());
       const blocks = await sortInto([entries], { spool, signal, run: { entries: 1500, bytes: Infinity } });

@@ -27,7 +27,9 @@ describe.each(['quorate', 'etcdctl-json'] as const)('the format %s', (format) =>
       fc.asyncProperty(anyPairs, async (pairs) => {
         const file = await write(format, pairs);
         const sorted = pairs.toSorted(([a], [b]) => Buffer.compare(a, b));
-        expect(await readBytes(format, file)).toEqual(sorted.map((pair) => pair.map((it) => Buffer.from(it))));
+        expect(await readBytes(format, file)).toEqual(
+          sorted.map((pair) => pair.map((it) => Buffer.from(it))),
+        );
         expect(recognise('keys', String(file))).toBe(format);
       }),
       { seed: 74, numRuns: 200 },
@@ -105,7 +107,9 @@ describe("etcdctl's JSON", () => {
   });
 
   it('gives keys before the file has ended', async () => {
-    const batches = readEtcdctlJson(inputOf(`{"kvs":[{"key":"L2E=","value":""},${' '.repeat(99)}!`, 'keys', 50));
+    const batches = readEtcdctlJson(
+      inputOf(`{"kvs":[{"key":"L2E=","value":""},${' '.repeat(99)}!`, 'keys', 50),
+    );
     expect((await batches.next()).value).toHaveLength(1);
   });
 

@@ -30,7 +30,10 @@ export function otherClient({ cluster, parts }: Pick<Filled, 'cluster' | 'parts'
   parts.defer(() => void child.kill('SIGKILL'));
   const ended = new AbortController();
   child.once('exit', () => ended.abort());
-  return async (way: 'bare' | 'first' | 'peers' | 'churn' | 'wide' | 'guarded' | 'values', of: object = {}) => {
+  return async (
+    way: 'bare' | 'first' | 'peers' | 'churn' | 'wide' | 'guarded' | 'values',
+    of: object = {},
+  ) => {
     child.send({ way, options: of });
     return v.parse(v.tuple([cost]), await once(child, 'message', { signal: ended.signal }))[0];
   };

@@ -80,7 +80,10 @@ const ways = {
   },
   /** All keys and values of a prefix that ends in a slash, in one answer that is not decoded. */
   async values({ prefix }) {
-    await range((bytes) => bytes, { key: Buffer.from(prefix), rangeEnd: Buffer.from(`${prefix.slice(0, -1)}0`) });
+    await range((bytes) => bytes, {
+      key: Buffer.from(prefix),
+      rangeEnd: Buffer.from(`${prefix.slice(0, -1)}0`),
+    });
     return [];
   },
   /** One answer, which is not decoded. */

@@ -2,7 +2,20 @@ import { join } from 'node:path';
 import type { ExportRequest } from '@shared/contract/sources';
 import type { EngineClient } from '../../../src-main/control/client';
 import { median, print } from '../measure';
-import { etcdctlOf, measureCommand, measureJob, type Node, placeOf, PREFIX, runQuietly, SIZES, startNode, timed, untilDone, withParts } from './stage';
+import {
+  etcdctlOf,
+  measureCommand,
+  measureJob,
+  type Node,
+  placeOf,
+  PREFIX,
+  runQuietly,
+  SIZES,
+  startNode,
+  timed,
+  untilDone,
+  withParts,
+} from './stage';
 
 /** Exports a prefix. The floor is one Range with values, which is not decoded; the peer is `etcdctl get -w json`. */
 export async function exportKeys(): Promise<void> {
@@ -37,7 +50,14 @@ export function fileOf({ cluster }: Node): string {
   return join(cluster.data, 'keys.jsonl');
 }
 
-export async function exportFrom(engine: EngineClient, node: Node, how?: Partial<ExportRequest>): Promise<void> {
+export async function exportFrom(
+  engine: EngineClient,
+  node: Node,
+  how?: Partial<ExportRequest>,
+): Promise<void> {
   const [source, target] = [await placeOf(engine, node), { kind: 'path', path: fileOf(node) } as const];
-  await untilDone(engine, await engine.sources.export({ source, target, format: 'quorate', secrets: 'include', ...how }));
+  await untilDone(
+    engine,
+    await engine.sources.export({ source, target, format: 'quorate', secrets: 'include', ...how }),
+  );
 }

@@ -8,7 +8,21 @@ import { range } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { print, until } from '../measure';
 import { exportFrom, fileOf } from './export';
-import { etcdctlOf, measureCommand, measureJob, type Node, placeOf, planned, PREFIX, SIZES, startNode, timed, untilDone, withJobEngine, withParts } from './stage';
+import {
+  etcdctlOf,
+  measureCommand,
+  measureJob,
+  type Node,
+  placeOf,
+  planned,
+  PREFIX,
+  SIZES,
+  startNode,
+  timed,
+  untilDone,
+  withJobEngine,
+  withParts,
+} from './stage';
 
 /** make-mirror would take over half an hour for a million keys. */
 const MAX_MIRRORED = 10_000;
@@ -69,7 +83,9 @@ function intoNewNode<T>(count: number, fill: (node: Node, isFull: () => Promise<
 /** make-mirror never ends by itself. */
 async function mirror(from: Node, to: Node, isFull: () => Promise<boolean>): Promise<number> {
   const [etcdctl, endpoints] = etcdctlOf(from.cluster);
-  const child = spawn(etcdctl, [endpoints, 'make-mirror', `--prefix=${PREFIX}`, to.endpoint], { stdio: 'ignore' });
+  const child = spawn(etcdctl, [endpoints, 'make-mirror', `--prefix=${PREFIX}`, to.endpoint], {
+    stdio: 'ignore',
+  });
   const ended = once(child, 'close');
   try {
     return await timed(() => until(async () => (await isFull()) || null, 300_000, 100));

@@ -2,6 +2,7 @@ import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { toText } from '@shared/bytes';
 import { exportFormats } from '@shared/contract/key-formats';
 import type { ConnectionSource, ExportRequest } from '@shared/contract/sources';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -84,7 +85,10 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
 
   function start(prefix: string, more: Partial<ExportRequest> = {}) {
     const target = { kind: 'path', path: join(folder, 'export') } as const;
-    const job = startExport({ source: sourceOf(prefix), format: 'quorate', secrets: 'include', target, ...more }, needs);
+    const job = startExport(
+      { source: sourceOf(prefix), format: 'quorate', secrets: 'include', target, ...more },
+      needs,
+    );
     const status = () => jobs.state.value.jobs.find(({ id }) => id === job)?.status;
     const ended = until('the export ends', () => status()?.state !== 'running' && status());
     return { job, ended, file: { path: target.path, name: 'export' } };
@@ -131,20 +135,25 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
     await expect(hitsOf('forgotten')).rejects.toMatchObject({ code: 'NOT_FOUND' });
   });
 
-  it.each(['quorate', 'etcdctl-json'] as const)('an export as %s is private and gives the same bytes', async (format) => {
-    const { ended, file } = start('/raw/', { format });
-    expect(await ended).toMatchObject({ state: 'done', result: { count: 2 } });
-    expect((await stat(file.path)).mode & 0o777).toBe(0o600);
-    const read = store.add(await sources.open({ kind: 'file', file, format, prefix: bytes('') }, signal));
-    expect(await pairsOf(read)).toEqual(await pairsOf(await sources.open(sourceOf('/raw/'), signal)));
-  });
+  it.each(['quorate', 'etcdctl-json'] as const)(
+    'an export as %s is private and gives the same bytes',
+    async (format) => {
+      const { ended, file } = start('/raw/', { format });
+      expect(await ended).toMatchObject({ state: 'done', result: { count: 2 } });
+      expect((await stat(file.path)).mode & 0o777).toBe(0o600);
+      const read = store.add(await sources.open({ kind: 'file', file, format, prefix: bytes('') }, signal));
+      expect(await pairsOf(read)).toEqual(await pairsOf(await sources.open(sourceOf('/raw/'), signal)));
+    },
+  );
 
   it('what etcdctl writes is read from an upload', async () => {
     const json = bytes(await cluster.etcdctl(['get', '--prefix', '/raw/', '-w', 'json']));
     const path = await sources.transfers.upload(null, json.subarray(0, 50));
     await sources.transfers.upload(path, json.subarray(50));
     const file = { path, name: 'keys.json' };
-    const read = store.add(await sources.open({ kind: 'file', file, format: 'etcdctl-json', prefix: bytes('') }, signal));
+    const read = store.add(
+      await sources.open({ kind: 'file', file, format: 'etcdctl-json', prefix: bytes('') }, signal),
+    );
     expect(await pairsOf(read)).toEqual(await pairsOf(await sources.open(sourceOf('/raw/'), signal)));
   });
 
@@ -165,7 +174,8 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
     const { job, ended, file } = start('/many/');
     const cancelling = jobs.state.onChange(() => {
       const { progress, status } = jobs.state.value.jobs.at(-1) ?? {};
-      if (progress && status?.state === 'running' && !status.cancelling) queueMicrotask(() => void jobs.cancel(job));
+      if (progress && status?.state === 'running' && !status.cancelling)
+        queueMicrotask(() => void jobs.cancel(job));
     });
     expect(await ended).toMatchObject({ state: 'cancelled' });
     await cancelling.dispose();
@@ -174,8 +184,11 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
   });
 
   it('secrets are found before an export, also in compressed values', async () => {
-    const found = async (prefix: string) => (await findSecret(sourceOf(prefix), needs, signal))?.toString();
-    expect(await found('/alice/')).toBeUndefined();
+    const found = async (prefix: string) => {
+      const key = await findSecret(sourceOf(prefix), needs, signal);
+      return key && toText(key);
+    };
+    expect(await found('/alice/')).toBeNull();
     expect(await found('/app/')).toBe('/app/password');
     expect(await found('/packed/')).toBe('/packed/config');
   });
@@ -185,7 +198,9 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
     expect(await ended).toMatchObject({ state: 'done', result: { count: 2, masked: 1 } });
     expect(await readFile(file.path, 'utf8')).not.toMatch(/hunter2|aHVudGVyMg/);
     if (format === 'script') return;
-    await expect(sources.open({ kind: 'file', file, format, prefix: bytes('') }, signal)).rejects.toMatchObject({
+    await expect(
+      sources.open({ kind: 'file', file, format, prefix: bytes('') }, signal),
+    ).rejects.toMatchObject({
       code: 'KEY_FILE_MASKED',
     });
   });
