@@ -93,7 +93,7 @@ it("takes only the keys of a folder that the tree's filter shows", long, async (
   await put('/shown/a-stale', '/shown/b-stale', '/shown/c-stale', '/shown/fresh');
   await keyboard.press('Control+f');
   await keyboard.type('-stale');
-  await page.getByText('3 keys match').waitFor();
+  await page.getByText(/^3 of .* keys match/).waitFor();
   await keys.row('/shown/, folder, 3 keys').click({ modifiers: ['ControlOrMeta'] });
   await keys.row('/shown/b-stale').click({ modifiers: ['ControlOrMeta'] });
   await selected('2 keys');

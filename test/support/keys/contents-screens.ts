@@ -22,7 +22,7 @@ export const contentsScreens: readonly Screen[] = [
     await view.button('Got it').waitFor();
     await view.goTo('prefix', '/registry/pods/kube-system/');
     await new Keyboard(page).command('Show the open key in the tree');
-    await view.button('Expand all below').click();
+    await view.pick('Other tools for this folder', 'Expand all below');
     await view.table.getByText('Pod (v1)').first().waitFor();
   }),
   screen('folder-duplicate', async (view, { page }) => {

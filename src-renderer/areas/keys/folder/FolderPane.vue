@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ArchiveRestore, ChevronsUpDown, Copy, CopyPlus, Eye, FolderX, Plus } from '@lucide/vue';
+import { ArchiveRestore, Copy, CopyPlus, Eye, FolderX, Plus } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
@@ -34,7 +34,7 @@ const {
   treeError?: unknown;
 }>();
 const emit = defineEmits<{ expand: []; open: [row: TreeRow] }>();
-const actions = useKeyActions();
+const actions = useKeyActions({ expandAll: () => emit('expand') });
 const { keys, text: countText } = useFolderCount(connection, path);
 
 const name = toText(path);
@@ -67,9 +67,6 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
         >
           {{ t('keys.folder.newKey') }}
         </UiButton>
-        <UiButton size="sm" :icon="ChevronsUpDown" @click="emit('expand')">{{
-          t('keys.folder.expand')
-        }}</UiButton>
         <UiButton size="sm" :icon="Eye" @click="actions.run('watch', folder)">{{
           t('keys.folder.watch')
         }}</UiButton>

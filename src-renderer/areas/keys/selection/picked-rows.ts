@@ -9,12 +9,14 @@ import type { MenuItem } from '../../../ui/overlays/menu';
 import { MAX_PICKS, Picks } from '../view/picks';
 import type { KeysView } from '../view/view';
 import {
-  entriesBetween,
+  entriesOf,
   entryOf,
   isSameRow,
   type KeyRow,
   type KeyRows,
   PAGE,
+  rangeTo,
+  type RowRange,
   RowsMoved,
   type SeenRow,
 } from './row-range';
@@ -41,7 +43,8 @@ export interface PickedRowsOptions {
 /** Where a range begins. Each Shift-click replaces the range, so `before` is the selection without it, and `after` with it. */
 interface Anchor extends SeenRow {
   readonly before: Picks;
-  after: Picks | null;
+  readonly after: Picks | null;
+  readonly range?: RowRange;
 }
 
 const ACTION_OF_KEY: Readonly<Partial<Record<string, SelectionAction>>> = { F2: 'move', Delete: 'remove' };
@@ -112,11 +115,12 @@ export function usePickedRows<R extends KeyRow>(
     try {
       const end = loaded ?? (await fetched(index));
       if (!end) return;
-      const from = anchor ?? { ...end, before: own(), after: before };
-      const entries = await entriesBetween(list, from, end);
+      const from: Anchor = anchor ?? { ...end, before: own(), after: before };
+      const range = await rangeTo(list, from, end, from.range);
       if (mine !== serial || picks.value !== before) return;
-      keep(from.before.with(entries, true));
-      anchor = { ...from, after: picks.value };
+      keep(from.before.with(entriesOf(range), true));
+      // If the anchor is gone, the clicked row takes its place.
+      anchor = { ...from, ...(range.step === 0 && end), after: picks.value, range };
     } catch (error) {
       if (error instanceof RowsMoved) showToast({ tone: 'warn', title: t('selection.moved') });
       else if (mine === serial) announceFailure(error);

@@ -1,3 +1,4 @@
+import { bytesEqual } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ConnectionSource, Selection } from '@shared/contract/sources';
 import { engine } from '../../../rpc/engine';
@@ -14,11 +15,15 @@ export async function sourceOf(
   picks: Picks,
 ): Promise<ConnectionSource> {
   const selection = selectionOf(view, picks);
-  // A picked folder keeps its name when it moves, so its last byte does not count.
+  const { keys, folders, except } = picks.listed;
+  // A picked folder keeps its name when it moves, so its last byte does not count. One whose contents were picked in its table,
+  // without its own key, is left behind.
+  const isContents = (folder: Uint8Array) =>
+    folders.length === 1 && except.keys.some((key) => bytesEqual(key, folder));
   const paths =
     selection.kind === 'search'
       ? await outerHits(selection.search)
-      : [...selection.keys, ...selection.folders.map((path) => path.subarray(0, -1))];
+      : [...keys, ...folders.map((folder) => (isContents(folder) ? folder : folder.subarray(0, -1)))];
   return {
     kind: 'connection',
     connection,

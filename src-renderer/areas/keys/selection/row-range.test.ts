@@ -1,7 +1,7 @@
 import { toText } from '@shared/bytes';
 import { describe, expect, it } from 'vitest';
 import { computed } from 'vue';
-import { entriesBetween, type KeyRow, type KeyRows, RowsMoved } from './row-range';
+import { entriesOf, type KeyRow, type KeyRows, rangeTo, RowsMoved, type SeenRow } from './row-range';
 
 const rowOf = (name: string, kind: KeyRow['kind'] = name.endsWith('/') ? 'folder' : 'key'): KeyRow => ({
   kind,
@@ -24,6 +24,11 @@ function listOf(rows: KeyRow[], afterRead: () => unknown = () => undefined): Key
   };
 }
 
+async function entriesBetween(list: KeyRows, anchor: SeenRow, end: SeenRow) {
+  const range = await rangeTo(list, anchor, end);
+  return range.step < 0 ? entriesOf(range).reverse() : entriesOf(range);
+}
+
 describe('a range of rows', () => {
   it.each([
     [3, 1999],
@@ -44,6 +49,21 @@ describe('a range of rows', () => {
     expect(namesOf(await entriesBetween(listOf(numbered(10)), seen('gone', 1), seen('k5', 5)))).toEqual([
       'k5',
     ]);
+  });
+
+  it('grows, shrinks and turns without reading its rows again', async () => {
+    let reads = 0;
+    const list = listOf(numbered(2000), () => reads++);
+    let range = await rangeTo(list, seen('k5', 5), seen('k1990', 1990));
+    reads = 0;
+    const lengths = [];
+    for (const end of [1992, 7, 2]) {
+      range = await rangeTo(list, seen('k5', 5), seen(`k${end}`, end), range);
+      lengths.push(range.rows.length);
+    }
+    expect(lengths).toEqual([1988, 3, 4]);
+    expect(namesOf(range.rows)).toEqual(['k5', 'k4', 'k3', 'k2']);
+    expect(reads).toBe(2);
   });
 
   it('is refused when the list moves too far between two reads', async () => {

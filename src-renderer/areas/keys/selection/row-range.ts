@@ -27,27 +27,43 @@ export const isSameRow = (one: KeyRow, other: KeyRow): boolean => bytesEqual(one
 /** The list changed so much between two reads that rows could have been missed. */
 export class RowsMoved extends Error {}
 
-/**
- * What the rows from `anchor` to `end` stand for, loaded or not. The anchor is found by its path, because rows may have moved
- * since it was seen. Without it, the range is `end` alone.
- */
-export async function entriesBetween(list: KeyRows, anchor: SeenRow, end: SeenRow): Promise<Entry[]> {
-  for (const step of anchor.index < end.index ? [-1, 1] : [1, -1]) {
-    const rows: KeyRow[] = [];
-    for await (const row of rowsFrom(list, end, step)) {
-      rows.push(row);
-      if (isSameRow(row, anchor.row)) return entriesOf(step > 0 ? rows : rows.reverse());
-      if (rows.length > MAX_PICKS.entries) break;
-    }
-  }
-  return [entryOf(end.row)];
+/** Rows from an anchor to the end of a range, in that order. `step` is 1 if they go down the list, and -1 if up. */
+export interface RowRange {
+  readonly rows: readonly KeyRow[];
+  readonly step: number;
 }
 
-/** A range that ends inside an open folder takes only the rows up to its end, not the whole folder. */
-function entriesOf(rows: readonly KeyRow[]): Entry[] {
-  const last = rows.at(-1);
+/**
+ * The rows from `anchor` to `end`, loaded or not. The anchor is found by its path, because rows may have moved since it was seen.
+ * Without it, the range is `end` alone. What the `previous` range from this anchor has is not read again.
+ */
+export async function rangeTo(
+  list: KeyRows,
+  anchor: SeenRow,
+  end: SeenRow,
+  previous?: RowRange,
+): Promise<RowRange> {
+  const at = previous?.rows.findIndex((row) => isSameRow(row, end.row)) ?? -1;
+  if (previous && at >= 0) return { ...previous, rows: previous.rows.slice(0, at + 1) };
+  for (const step of anchor.index < end.index ? [1, -1] : [-1, 1]) {
+    const known = previous?.step === step ? previous.rows : [];
+    const last = known.at(-1);
+    const found: KeyRow[] = [];
+    for await (const row of rowsFrom(list, end, -step)) {
+      if (last && isSameRow(row, last)) return { rows: [...known, ...found.reverse()], step };
+      found.push(row);
+      if (isSameRow(row, anchor.row)) return { rows: found.reverse(), step };
+      if (found.length > MAX_PICKS.entries) break;
+    }
+  }
+  return { rows: [end.row], step: 0 };
+}
+
+/** What a range stands for. If it ends inside an open folder, it takes only the rows up to its end, not the whole folder. */
+export function entriesOf({ rows, step }: RowRange): Entry[] {
+  const lowest = rows.at(step > 0 ? -1 : 0);
   return rows.flatMap((row) => {
-    const isCut = last && row !== last && row.kind !== 'key' && startsWith(last.path, row.path);
+    const isCut = lowest && row !== lowest && row.kind !== 'key' && startsWith(lowest.path, row.path);
     if (!isCut) return [entryOf(row)];
     return row.kind === 'both' ? [{ path: row.path, isFolder: false }] : [];
   });

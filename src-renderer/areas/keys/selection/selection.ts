@@ -1,4 +1,4 @@
-import { Download, FileOutput, FolderInput, Timer, Trash2 } from '@lucide/vue';
+import { FileDown, FileOutput, FolderInput, Timer, Trash2 } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ConnectionSource } from '@shared/contract/sources';
 import { type ComputedRef, defineAsyncComponent, inject, type InjectionKey, provide } from 'vue';
@@ -11,7 +11,6 @@ import type { MenuItem } from '../../../ui/overlays/menu';
 import { announceFailure } from '../../../words/announce';
 import { formatNumber } from '../../../words/format';
 import { openExport } from '../files/dialogs';
-import type { Picks } from '../view/picks';
 import { useKeys } from '../view/store';
 import type { KeysView } from '../view/view';
 import { usePickedCount } from './picked-count';
@@ -26,11 +25,13 @@ export type SelectionAction = 'remove' | 'move' | 'copy' | 'export' | 'lease';
 /** The picked keys, and what can be done with them. */
 export interface KeySelection {
   readonly count: ComputedRef<number | null>;
-  /** Empty while nothing is picked. */
   readonly menu: () => readonly MenuItem[];
   readonly disabledReason: (id: SelectionAction) => string | null;
   readonly run: (id: SelectionAction) => void;
 }
+
+/** Opens an action's dialog. `clear` ends the selection. */
+type Open = (source: ConnectionSource, clear: () => void) => void;
 
 const selectionKey: InjectionKey<KeySelection> = Symbol('selection');
 
@@ -44,36 +45,37 @@ export function provideSelection(
   tree: () => string | null,
 ): KeySelection {
   const keys = useKeys();
-  const { count, isGrowing } = usePickedCount(view, tree);
+  const { count, settled, isGrowing } = usePickedCount(view, tree);
   const counted = (text: `selection.${'removeTitle' | `menu.${SelectionAction}`}`) =>
     t(text, { n: formatNumber(count.value ?? 0) }, count.value ?? 0);
 
   function disabledReason(): string | null {
-    if (view.isPicking.value || count.value === null) return t('selection.counting');
     if (isGrowing.value) return t('selection.searching');
-    return count.value === 0 ? t('selection.none') : null;
+    return count.value === 0 && !view.isPicking.value ? t('selection.none') : null;
   }
-  function action(
+  /** A quick key press may come before the rows are read and counted. */
+  async function start(open: Open): Promise<void> {
+    await settled();
+    const picks = view.picks.value;
+    if (!picks || disabledReason() !== null) return;
+    open(await sourceOf(connection, view, picks), () => {
+      // The user may have picked other keys while the job ran.
+      if (view.picks.value === picks) view.picks.value = null;
+    });
+  }
+  const action = (
     id: SelectionAction,
-    look: Pick<Action<Picks>, 'icon' | 'writes' | 'destroys'>,
-    open: (source: ConnectionSource, clear: () => void) => void,
-  ): Action<Picks> {
-    return {
-      id,
-      section: look.destroys ? 'remove' : 'change',
-      title: () => counted(`selection.menu.${id}`),
-      command: t(`selection.command.${id}`),
-      ...look,
-      disabledReason,
-      run(picks) {
-        // The user may pick other keys while the job runs.
-        const clear = () => {
-          if (view.picks.value === picks) view.picks.value = null;
-        };
-        sourceOf(connection, view, picks).then((source) => open(source, clear), announceFailure);
-      },
-    };
-  }
+    look: Pick<Action<KeysView>, 'icon' | 'writes' | 'destroys'>,
+    open: Open,
+  ): Action<KeysView> => ({
+    id,
+    section: look.destroys ? 'remove' : 'change',
+    title: () => counted(`selection.menu.${id}`),
+    command: t(`selection.command.${id}`),
+    ...look,
+    disabledReason,
+    run: () => void start(open).catch(announceFailure),
+  });
   const actions = useActions('keys.selection', [
     action('move', { icon: FolderInput, writes: true }, (source, onMoved) =>
       keys.openDialog(MoveKeys, { source, of: 'selection', count: count.value, onMoved }),
@@ -81,7 +83,7 @@ export function provideSelection(
     action('copy', { icon: FileOutput }, (source) =>
       keys.openDialog(CopyKeys, { source, count: count.value }),
     ),
-    action('export', { icon: Download }, openExport),
+    action('export', { icon: FileDown }, openExport),
     action('lease', { icon: Timer, writes: true }, (source) =>
       keys.openDialog(LeaseKeys, { source, count: count.value }),
     ),
@@ -89,14 +91,13 @@ export function provideSelection(
       openReview({ title: counted('selection.removeTitle'), request: { kind: 'delete', source }, onApplied }),
     ),
   ]);
-  registerCommands(() => actions.commands(t('keys.command.group'), view.picks.value));
+  registerCommands(() => actions.commands(t('keys.command.group'), view.picks.value && view));
 
   const selection: KeySelection = {
     count,
-    menu: () => (view.picks.value ? actions.menu(view.picks.value) : []),
-    disabledReason: (id) =>
-      view.picks.value ? actions.disabledReason(id, view.picks.value) : disabledReason(),
-    run: (id) => void (view.picks.value && actions.run(id, view.picks.value)),
+    menu: () => actions.menu(view),
+    disabledReason: (id) => actions.disabledReason(id, view),
+    run: (id) => void actions.run(id, view),
   };
   provide(selectionKey, selection);
   return selection;
