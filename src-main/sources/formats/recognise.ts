@@ -9,7 +9,7 @@ const EXPORTS: readonly Sign[] = [
   ['quorate', /^\{\s*"format"\s*:\s*"quorate-keys"/],
   ['dbx', /^\{[^]*"format"\s*:\s*"dbx-etcd-bundle"/],
   ['dbx', /^\{\s*"entries"\s*:\s*\[\s*\{[^]{0,500}"key"\s*:\s*\{\s*"(data|encoding)"/],
-  ['etcdctl-json', /^\{\s*("count"\s*:\s*\d+\s*,\s*)?"header"\s*:\s*\{[^{}]*"(cluster_id|revision)"/],
+  ['etcdctl-json', /^\{\s*("count"\s*:\s*\d+\s*,\s*)?"header"\s*:\s*\{[^{}]*"(cluster_id|revision)"\s*:\s*\d/],
   ['etcd-ui', /^\{(?=[^]*"(exportedAt|modRevision)"\s*:)[^{[]*"kvs"\s*:\s*\[/],
   ['consul', /^\[\s*\{(?=[^{}]*"flags"\s*:)("[^"]*"|[^"{}])*"key"\s*:/i],
   ['etcd-dump', /^\[\s*\{\s*"key"\s*:\s*"[^"]*"\s*,\s*"(value|dir)"\s*:/],
@@ -26,7 +26,7 @@ const NAMES: readonly Sign[] = [
   ['env', /(^|\.)env(\.|$)/i],
 ];
 
-/** For a file whose name says nothing. Each is tried on the text from its first line that is not a comment. */
+/** For a file whose name says nothing. */
 const LOOKS: readonly Sign[] = [
   ['json', /^(\{|\[\s*["{[\d\]])/],
   ['workbench', /^[\dA-F]{2}[\dA-F\s]*$/],
@@ -38,10 +38,11 @@ const LOOKS: readonly Sign[] = [
 /** The format of a file, from its name and the beginning of its text; null when none fits. */
 export function recognise(name: string, start: string): ImportFormat | null {
   const find = (signs: readonly Sign[], text: string) => signs.find(([, sign]) => sign.test(text))?.[0];
-  const text = start.trimStart();
+  // A comment above a tool's export must not make it pass for nested JSON.
+  const text = start.replace(/^\s*((#|!|\/\/).*\s*|\/\*[^]*?\*\/\s*)*/, '');
   const known = find(EXPORTS, text) ?? find(NAMES, basename(name));
   if (known) return known;
-  if (text.startsWith('#!/')) return null;
-  const look = find(LOOKS, text.replace(/^([#!].*\s*)+/, ''));
+  if (start.startsWith('#!/')) return null;
+  const look = find(LOOKS, text);
   return look !== 'json' && findCsvHeader(start) ? 'csv' : (look ?? null);
 }

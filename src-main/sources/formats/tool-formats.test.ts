@@ -44,6 +44,7 @@ it.each([
   ['keys.json', '{"format":"quorate-keys","version":1}\n', 'quorate'],
   ['keys.json', '{"header":{"cluster_id":1,"revision":2},"kvs":[]}', 'etcdctl-json'],
   ['page.json', '{"header":{"title":"Shop"}}', 'json'],
+  ['kv.json', '// from staging\n[{"key":"a","flags":0,"value":""}]', 'consul'],
   ['APP.YML', '{"a": 1}', 'yaml'],
   ['/srv/.env.production', '', 'env'],
   ['settings', '# why\n\nexport A=1', 'env'],
