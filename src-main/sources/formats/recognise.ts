@@ -9,7 +9,10 @@ const EXPORTS: readonly Sign[] = [
   ['quorate', /^\{\s*"format"\s*:\s*"quorate-keys"/],
   ['dbx', /^\{[^]*"format"\s*:\s*"dbx-etcd-bundle"/],
   ['dbx', /^\{\s*"entries"\s*:\s*\[\s*\{[^]{0,500}"key"\s*:\s*\{\s*"(data|encoding)"/],
-  ['etcdctl-json', /^\{\s*("count"\s*:\s*\d+\s*,\s*)?"header"\s*:\s*\{[^{}]*"(cluster_id|revision)"\s*:\s*\d/],
+  [
+    'etcdctl-json',
+    /^\{\s*("count"\s*:\s*\d+\s*,\s*)?"header"\s*:\s*\{[^{}]*"(cluster_id|revision)"\s*:\s*\d/,
+  ],
   ['etcd-ui', /^\{(?=[^]*"(exportedAt|modRevision)"\s*:)[^{[]*"kvs"\s*:\s*\[/],
   ['consul', /^\[\s*\{(?=[^{}]*"flags"\s*:)("[^"]*"|[^"{}])*"key"\s*:/i],
   ['etcd-dump', /^\[\s*\{\s*"key"\s*:\s*"[^"]*"\s*,\s*"(value|dir)"\s*:/],

@@ -29,7 +29,11 @@ const { source } = defineProps<{ connection: ConnectionRef; source: ConnectionSo
 const open = defineModel<boolean>('open', { required: true });
 const formId = useId();
 const shown = useConnection();
-const form = reactive({ format: 'quorate' as ExportFormat, separator: '', secrets: 'mask' });
+const form = reactive<{ format: ExportFormat; separator: string; secrets: string }>({
+  format: 'quorate',
+  separator: '',
+  secrets: 'mask',
+});
 const isNested = computed(() => form.format === 'yaml' || form.format === 'json');
 
 const counted = useAnswer(
@@ -84,6 +88,7 @@ const isRunning = computed(
   () => started.value !== null && (job.value?.status.state ?? 'running') === 'running',
 );
 const { busy, error, attempt } = useAttempt();
+watch(form, () => (error.value = null));
 
 function submit(): Promise<void> {
   return attempt(async () => {

@@ -34,7 +34,7 @@ function onDrop({ dataTransfer }: DragEvent): void {
     <slot />
     <div
       v-if="isOver"
-      class="absolute inset-0 z-30 flex flex-col items-center justify-center gap-2 border-2 border-dashed border-accent bg-canvas/90 *:pointer-events-none"
+      class="absolute inset-0 z-30 flex flex-col items-center justify-center gap-2 border-2 border-dashed border-accent bg-canvas/90 backdrop-blur-sm *:pointer-events-none"
       @dragover.prevent
       @dragleave="isOver = false"
       @pointermove="isOver = false"
