@@ -6,6 +6,7 @@ import { LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/etcdctl/recorder';
 import { maskedValue } from '../base/secrets/verdict';
+import type { ChangeWriter } from '../changes/writer';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { closing, ListViews, serveLive } from '../rpc/streams';
@@ -104,6 +105,9 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
     countPrefix: os.countPrefix.handler(({ input: { connection, ...folder }, signal }) =>
       keys.countPrefix(connection, folder, signal),
     ),
+    fitsUndo: os.fitsUndo.handler(({ input: { connection, ...folder }, signal }) =>
+      contents.fitsUndo(connection, folder, signal),
+    ),
     removePrefix: os.removePrefix.handler(({ input: { connection, confirmed, ...folder }, signal }) =>
       keys.removePrefix(connection, folder, confirmed, signal),
     ),
@@ -200,14 +204,15 @@ export function openSearch(
 }
 
 interface Needs extends RouterNeeds {
+  readonly changes: ChangeWriter;
   readonly commands: Recorder;
   readonly log: Log;
 }
 
 /** Registers the area of each connection's keys. */
 export function keysArea(needs: Needs & SearchNeeds, os: Implementer['keys']) {
-  const { connections, commands, jobs, log } = needs;
-  const keys = new Keys({ client: (ref) => connections.client(ref), recorder: commands, jobs, log });
+  const { connections, changes, commands, jobs, log } = needs;
+  const keys = new Keys({ client: (ref) => connections.client(ref), changes, recorder: commands, jobs, log });
   const search = openSearch(needs, os.search, keys);
   return {
     router: { ...keysRouter(os, keys, needs), search: search.router },

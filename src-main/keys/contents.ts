@@ -1,7 +1,7 @@
 import { prefixEnd, startsWith, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type PreviewsRequest, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
-import { type Counted, type KeyFolder, MAX_PATH } from '@shared/contract/keys';
+import { type Counted, type KeyFolder, MAX_PATH, MAX_UNDONE_FOLDER } from '@shared/contract/keys';
 import { truncated } from '../base/bytes/truncate';
 import type { Connections } from '../connections/connections';
 import { namingPermitted } from '../etcd/calls/grants';
@@ -70,6 +70,18 @@ export class Contents {
       { signal },
     );
     return read && leasedIn(read.kvs);
+  }
+
+  /** Whether a folder is small enough for its deletion to be undone. */
+  async fitsUndo(connection: ConnectionRef, folder: KeyFolder, signal = never): Promise<boolean> {
+    const counted = await countPrefix(this.#needs.connections.client(connection), folder, { signal });
+    if (counted.count > MAX_UNDONE_FOLDER.keys) return false;
+    let bytes = 0;
+    for await (const { kvs } of this.#pagesOf({ connection, path: folder.prefix }, counted, signal, folder.within)) {
+      bytes = kvs.reduce((sum, { key, value }) => sum + key.length + value.length, bytes);
+      if (bytes > MAX_UNDONE_FOLDER.bytes) return false;
+    }
+    return true;
   }
 
   /** Starts the job and returns its ID. */

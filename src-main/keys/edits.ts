@@ -22,22 +22,20 @@ import { expectedClusterOf } from '../etcd/expected-cluster';
 import {
   type Compare,
   deleteOperation,
-  deleteRange,
   fromOwnStore,
   hasValue,
-  put as putKey,
   putOperation,
   range,
   rangeOperation,
-  txn,
   unchangedSince,
 } from '../etcd/calls/kv';
-import { txnSince, wentBack } from '../etcd/calls/txn-since';
+import { checkedSince, wentBack } from '../etcd/calls/txn-since';
 import { namingOldest } from '../etcd/watch/oldest-revision';
 import { valueForWindow } from '../base/bytes/value-for-window';
 import type { Log } from '../base/log';
 import type { PutAction } from './etcdctl';
 import { rangesOf, some } from './folder';
+import { deletedBy, type KeyWriter } from './key-writer';
 
 /** A large delete may take long. Milliseconds. */
 export const PREFIX_DEADLINE_MS = 60_000;
@@ -111,54 +109,39 @@ export async function isAt(
 }
 
 /** Writes one key if its guard holds. One call. */
-export async function put(client: EtcdClient, action: PutAction, options?: CallOptions): Promise<PutResult> {
+export async function put(writer: KeyWriter, action: PutAction, options?: CallOptions): Promise<PutResult> {
   const { key, value, lease, guard } = action;
   some(key);
   const plain = { key, value, lease: lease.kind === 'lease' ? BigInt(`0x${lease.id}`) : 0n };
   const signed = { ...plain, lease: BigInt.asIntN(64, plain.lease) };
   const keeping = { key, value, ignoreLease: true };
-  if (guard.kind === 'none' && lease.kind !== 'keep') {
-    const { header } = await putKey(client, signed, options);
-    return { kind: 'saved', revision: String(header?.revision ?? 0n), ...clusterOf(header) };
-  }
   // Only an existing key can keep its lease.
-  const answer = await txn(
-    client,
-    {
-      compare: guard.kind === 'none' ? [exists(key)] : comparesOf(key, guard),
-      success: [putOperation(lease.kind === 'keep' && guard.kind !== 'absent' ? keeping : signed)],
-      failure: [guard.kind === 'none' ? putOperation(signed) : rangeOperation({ key })],
-    },
+  const write = putOperation(lease.kind === 'keep' && guard.kind !== 'absent' ? keeping : signed);
+  const unguarded = lease.kind === 'keep' ? { compare: [exists(key)], failure: [putOperation(signed)] } : {};
+  const { answer, change } = await writer.commit(
+    { success: [write], ...(guard.kind === 'none' ? unguarded : guardedBy(key, guard)) },
     { ...options, ...(guard.kind !== 'none' && expectedClusterOf(guard)) },
   );
   if (!answer.succeeded && guard.kind !== 'none') return conflict(answer);
   const { header } = answer;
-  return { kind: 'saved', revision: String(header?.revision ?? 0n), ...clusterOf(header) };
+  const revision = String(header?.revision ?? 0n);
+  return { kind: 'saved', revision, ...clusterOf(header), ...(change && { change }) };
 }
 
 /** Deletes one key if its guard holds. One call. */
 export async function remove(
-  client: EtcdClient,
+  writer: KeyWriter,
   key: Uint8Array,
   guard: Guard,
   options?: CallOptions,
 ): Promise<RemoveResult> {
-  some(key);
-  if (guard.kind === 'none') {
-    const { header, deleted } = await deleteRange(client, { key }, options);
-    return { kind: 'removed', revision: String(header?.revision ?? 0n), deleted: Number(deleted) };
-  }
-  const answer = await txn(
-    client,
-    {
-      compare: comparesOf(key, guard),
-      success: [deleteOperation({ key })],
-      failure: [rangeOperation({ key })],
-    },
-    { ...options, ...expectedClusterOf(guard) },
+  const { answer, change } = await writer.commit(
+    { success: [deleteOperation({ key: some(key) })], ...(guard.kind !== 'none' && guardedBy(key, guard)) },
+    { ...options, ...(guard.kind !== 'none' && expectedClusterOf(guard)) },
   );
   if (!answer.succeeded) return conflict(answer);
-  return { kind: 'removed', revision: String(answer.header?.revision ?? 0n), deleted: deletedBy(answer) };
+  const revision = String(answer.header?.revision ?? 0n);
+  return { kind: 'removed', revision, deleted: deletedBy(answer), ...(change && { change }) };
 }
 
 /**
@@ -212,23 +195,27 @@ export async function checkCount(
  * `checkCount` does where the count says nothing.
  */
 export async function removePrefix(
-  client: EtcdClient,
+  writer: KeyWriter,
   folder: KeyFolder,
   confirmed: Counted,
   options: CallOptions = {},
 ): Promise<RemovePrefixResult> {
+  const { client } = writer;
   const ranges = rangesOf(folder);
   const [{ key } = { key: folder.prefix }] = ranges;
   await checkCount(client, folder, confirmed, options.unsent);
-  const answer = await txnSince(
+  const checked = await checkedSince(
     client,
     { key, revision: BigInt(confirmed.revision) },
+    { deadlineMs: PREFIX_DEADLINE_MS, ...options, ...expectedClusterOf(confirmed) },
+  );
+  const { answer } = await writer.commit(
     {
       compare: ranges.map((keys) => createdUpTo(keys, BigInt(confirmed.revision))),
       success: ranges.map(deleteOperation),
       failure: ranges.map((keys) => rangeOperation({ ...keys, countOnly: true })),
     },
-    { deadlineMs: PREFIX_DEADLINE_MS, ...options, ...expectedClusterOf(confirmed) },
+    checked,
   );
   const revision = String(answer.header?.revision ?? 0n);
   if (answer.succeeded) return { kind: 'removed', revision, deleted: deletedBy(answer) };
@@ -253,6 +240,11 @@ export function asKeyValue(kv: EtcdKeyValue, header?: ResponseHeader): KeyValue 
 /** The cluster that an answer tells; some proxies leave its ID out. */
 function clusterOf(header: ResponseHeader | undefined): { clusterId?: string } {
   return header?.clusterId ? { clusterId: hexId(header.clusterId) } : {};
+}
+
+/** The conditions of a guard, and the read that tells what is there when they fail. */
+function guardedBy(key: Uint8Array, guard: Exclude<Guard, { kind: 'none' }>) {
+  return { compare: comparesOf(key, guard), failure: [rangeOperation({ key })] };
 }
 
 function comparesOf(key: Uint8Array, guard: Exclude<Guard, { kind: 'none' }>): Compare[] {
@@ -303,13 +295,4 @@ function conflict(answer: TxnResponse): { kind: 'conflict'; current: KeyValue | 
 function rangeIn(operation: ResponseOp | undefined): RangeResponse | null {
   const response = operation?.response;
   return response?.case === 'responseRange' ? response.value : null;
-}
-
-/** How many keys the transaction deleted. */
-export function deletedBy({ responses }: TxnResponse): number {
-  return responses.reduce(
-    (sum, { response }) =>
-      sum + (response.case === 'responseDeleteRange' ? Number(response.value.deleted) : 0),
-    0,
-  );
 }

@@ -1,4 +1,4 @@
-import { prefixEnd, toText } from '@shared/bytes';
+import { bytesEqual, prefixEnd, toText } from '@shared/bytes';
 import type {
   Counted,
   Guard,
@@ -11,11 +11,13 @@ import type {
   SubtreeEdit,
 } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { ChangeKind } from '@shared/contract/changes';
 import type { Disposable } from '../base/lifecycle';
 import type { Log } from '../base/log';
 import { PerConnection } from '../base/per-connection';
 import { type EtcdctlCommand, recorded, type Recorder } from '../base/etcdctl/recorder';
 import type { Held } from '../base/ref-counted';
+import type { ChangeWriter } from '../changes/writer';
 import type { EtcdClient } from '../etcd/client/client';
 import { namingPermitted } from '../etcd/calls/grants';
 import type { Jobs } from '../jobs/jobs';
@@ -31,6 +33,7 @@ import {
   removePrefixCommand,
 } from './etcdctl';
 import { some } from './folder';
+import { folderWriter, type KeyWriter } from './key-writer';
 import { etcdSource } from './source/etcd-source';
 import { Keyspace } from './keyspace';
 import { type PrefixRemoval, removeInBatches } from './prefix-removal';
@@ -39,6 +42,7 @@ import { readSubtree, writeSubtree, writeSubtreeCommand } from './subtree';
 export interface KeysOptions {
   /** NOT_FOUND when the connection does not exist. */
   readonly client: (connection: ConnectionRef) => EtcdClient;
+  readonly changes: ChangeWriter;
   readonly recorder: Recorder;
   readonly jobs: Pick<Jobs, 'run'>;
   readonly log: Log;
@@ -54,6 +58,9 @@ interface WantedKey {
   readonly key: Uint8Array;
   readonly revision: string | null;
 }
+
+/** A folder to delete. See `folderWriter` for `keepsValues`. */
+type DeletedFolder = KeyFolder & { readonly keepsValues?: boolean };
 
 /**
  * The keys of all connections: the whole keyspace, and reads and writes of single keys. For errors see the
@@ -122,10 +129,11 @@ export class Keys implements Disposable {
 
   /** `unsent` takes the write back while it was not sent; so does that of `remove` and `removePrefix`. */
   put(connection: ConnectionRef, action: PutAction, unsent?: AbortSignal): Promise<PutResult> {
+    const writer = this.#writer(connection, keepsValue(action) ? 'lease' : 'put');
     return this.#do(
       connection,
       { command: putCommand(action), on: one(action.key) },
-      (client) => edits.put(client, action, { unsent }),
+      () => edits.put(writer, action, { unsent }),
       isNoConflict,
     );
   }
@@ -139,7 +147,7 @@ export class Keys implements Disposable {
     return this.#do(
       connection,
       { command: removeCommand(key, guard), on: one(key) },
-      (client) => edits.remove(client, key, guard, { unsent }),
+      () => edits.remove(this.#writer(connection, 'delete'), key, guard, { unsent }),
       isNoConflict,
     );
   }
@@ -157,7 +165,7 @@ export class Keys implements Disposable {
     return this.#do(
       connection,
       { command: writeSubtreeCommand(edit), on: whole(edit) },
-      (client) => writeSubtree(client, edit, { unsent }),
+      () => writeSubtree(this.#writer(connection, 'edit'), edit, { unsent }),
       ({ saved }) => saved,
     );
   }
@@ -170,20 +178,20 @@ export class Keys implements Disposable {
 
   removePrefix(
     connection: ConnectionRef,
-    folder: KeyFolder,
+    folder: DeletedFolder,
     confirmed: Counted,
     unsent?: AbortSignal,
   ): Promise<RemovePrefixResult> {
     return this.#do(
       connection,
       { command: removePrefixCommand(folder), on: whole(folder) },
-      (client) => edits.removePrefix(client, folder, confirmed, { unsent }),
+      () => this.#deleting(connection, folder, (writer) => edits.removePrefix(writer, folder, confirmed, { unsent })),
       ({ kind }) => kind === 'removed',
     );
   }
 
   /** Starts the job and returns its ID. KEY_EMPTY. */
-  removePrefixInBatches(connection: ConnectionRef, removal: PrefixRemoval): string {
+  removePrefixInBatches(connection: ConnectionRef, removal: PrefixRemoval & DeletedFolder): string {
     const { prefix, confirmed, scope } = removal;
     some(prefix);
     const client = this.#options.client(connection);
@@ -200,9 +208,10 @@ export class Keys implements Disposable {
           progress({ done, total: Math.max(done, confirmed.count), unit: 'keys' });
         };
         return recorded(this.#options.recorder, { ...action, isPartlyDone: () => hasDeleted }, async () => {
-          const run = () => removeInBatches(client, removal, { signal, deleted });
-          const { deleted: all, left } = await namingPermitted(client, whole(removal), run);
-          return { deleted: all, count: left };
+          const run = () =>
+            this.#deleting(connection, removal, (writer) => removeInBatches(writer, removal, { signal, deleted }));
+          const { left, ...done } = await namingPermitted(client, whole(removal), run);
+          return { ...done, count: left };
         });
       },
     });
@@ -218,6 +227,30 @@ export class Keys implements Disposable {
     return this.#keyspaces.dispose();
   }
 
+  #writer(connection: ConnectionRef, kind: ChangeKind): KeyWriter {
+    const { client, changes } = this.#options;
+    return {
+      client: client(connection),
+      commit: (transaction, options) => changes.commit(connection, kind, transaction, options),
+    };
+  }
+
+  /** Makes one change of all that `run` deletes, and adds its ID to the result if it can be undone. */
+  async #deleting<T>(
+    connection: ConnectionRef,
+    { prefix, keepsValues = false }: DeletedFolder,
+    run: (writer: KeyWriter) => Promise<T>,
+  ): Promise<T & { change?: string }> {
+    const client = this.#options.client(connection);
+    const recording = this.#options.changes.begin(connection, 'delete');
+    const result = await run(folderWriter(client, recording, { prefix, keepsValues })).catch((error: unknown) => {
+      recording.end();
+      throw error;
+    });
+    const change = recording.end();
+    return { ...result, ...(change !== null && recording.canUndo && { change }) };
+  }
+
   #do<T>(
     connection: ConnectionRef,
     { command, on }: { readonly command: EtcdctlCommand; readonly on: KeyRange },
@@ -228,6 +261,12 @@ export class Keys implements Disposable {
     const named = () => namingPermitted(client, on, () => run(client));
     return recorded(this.#options.recorder, { connection, area: 'keys', command }, named, isDone);
   }
+}
+
+/** Whether a put changes nothing but the lease. */
+function keepsValue({ value, lease, guard }: PutAction): boolean {
+  const before = guard.kind === 'unchanged' ? guard.value : undefined;
+  return lease.kind !== 'keep' && before !== undefined && bytesEqual(before, value);
 }
 
 function isNoConflict({ kind }: PutResult | RemoveResult): boolean {

@@ -2,16 +2,16 @@ import type { Counted, KeyFolder, KeyRange, PrefixRemovalScope } from '@shared/c
 import { Failure } from '../base/failure';
 import { MalformedMessage } from '../etcd/fields';
 import type { RangeResponse } from '../etcd/gen/kv_pb';
-import type { EtcdClient } from '../etcd/client/client';
 import { expectedClusterOf } from '../etcd/expected-cluster';
 import { nextKey } from '../etcd/ranges';
 import { fewerThan, isSmallestPage, isTooLarge, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
-import { txnSince } from '../etcd/calls/txn-since';
+import { checkedSince } from '../etcd/calls/txn-since';
 import { checkHistory } from '../etcd/watch/watch-start';
 import { namingKey } from './contents/too-large';
-import { checkCount, countPrefix, createdUpTo, deletedBy, PREFIX_DEADLINE_MS } from './edits';
+import { checkCount, countPrefix, createdUpTo, PREFIX_DEADLINE_MS } from './edits';
 import { rangesOf } from './folder';
+import { deletedBy, type KeyWriter } from './key-writer';
 
 /**
  * Keys deleted in one transaction. Each member applies one at a time, and everybody waits meanwhile: 300,000 keys at once
@@ -51,10 +51,11 @@ export interface RemovalReport {
  * After the signal it ends before the next batch: a batch that was sent is waited for, so that the count stays right.
  */
 export async function removeInBatches(
-  client: EtcdClient,
+  writer: KeyWriter,
   { confirmed, scope, ...folder }: PrefixRemoval,
   { signal, deleted }: RemovalReport,
 ): Promise<{ readonly deleted: number; readonly left: number }> {
+  const { client } = writer;
   const upTo = scope === 'existing' ? BigInt(confirmed.revision) : null;
   const ofCluster = expectedClusterOf(confirmed);
   let reached = BigInt(confirmed.revision);
@@ -81,12 +82,7 @@ export async function removeInBatches(
     if (gone) compare.push(unchangedSince(gone, 0n));
     const since = { key: span.key, revision: reached };
     const asked = client.lineage.ask();
-    const answer = await txnSince(
-      client,
-      since,
-      { compare, success: [deleteOperation(span)] },
-      options,
-    ).catch((error: unknown) => {
+    const { answer } = await checkedSince(client, since, options).then((checked) => writer.commit({ compare, success: [deleteOperation(span)] }, checked)).catch((error: unknown) => {
       throw namingKey(error, span.rangeEnd.length > span.key.length ? span.rangeEnd : span.key);
     });
     if (!answer.succeeded && gone) {

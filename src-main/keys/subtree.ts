@@ -8,7 +8,6 @@ import {
   hasValue,
   noPutsAfter,
   putOperation,
-  txn,
   unchangedSince,
 } from '../etcd/calls/kv';
 import { readSmallRange } from '../etcd/calls/small-range';
@@ -17,6 +16,7 @@ import type { EtcdClient } from '../etcd/client/client';
 import { expectedClusterOf } from '../etcd/expected-cluster';
 import { asKeyValue } from './edits';
 import { some } from './folder';
+import type { KeyWriter } from './key-writer';
 
 /** Pages are small, because each value may have megabytes. */
 const BOUNDS = { ...MAX_SUBTREE, pages: { first: 2, max: 32 } };
@@ -69,16 +69,16 @@ function guardsOf({ changes, guarded = [] }: SubtreeEdit): readonly Guard[] {
 
 /** Makes all changes in one transaction, or none if one of their keys or a guarded folder has changed. Keys keep their leases. */
 export async function writeSubtree(
-  client: EtcdClient,
+  writer: KeyWriter,
   edit: SubtreeEdit,
   options: CallOptions,
-): Promise<{ saved: boolean }> {
+): Promise<{ saved: boolean; change?: string }> {
   const compare = guardsOf(edit).map((guard) => guard.compare);
   const success = edit.changes.map(({ key, value, modRevision }) =>
     value ? putOperation({ key, value, ignoreLease: modRevision !== '0' }) : deleteOperation({ key }),
   );
-  const { succeeded } = await txn(client, { compare, success }, { ...options, ...expectedClusterOf(edit) });
-  return { saved: succeeded };
+  const { answer, change } = await writer.commit({ compare, success }, { ...options, ...expectedClusterOf(edit) });
+  return { saved: answer.succeeded, ...(change && { change }) };
 }
 
 /** The same transaction for etcdctl. */

@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { AttachedKey, LeaseRow } from '@shared/contract/leases';
 import type { Log } from '../base/log';
 import type { Recorder } from '../base/etcdctl/recorder';
+import type { ChangeWriter } from '../changes/writer';
 import type { Connections } from '../connections/connections';
 import { orCancelled } from '../etcd/signals';
 import type { Jobs } from '../jobs/jobs';
@@ -10,6 +11,7 @@ import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
 import type { LeaseView } from './lease-view';
 import { Leases } from './leases';
+import { recordRevokedKeys, type Revocation } from './revoked-keys';
 import { leaseSource } from './source';
 
 export function leasesRouter(os: Implementer['leases'], leases: Leases) {
@@ -73,15 +75,18 @@ async function whenReady(view: LeaseView, signal: AbortSignal | undefined): Prom
 
 interface Needs {
   readonly connections: Pick<Connections, 'client'>;
+  readonly changes: Pick<ChangeWriter, 'begin'>;
   readonly commands: Recorder;
   readonly jobs: Pick<Jobs, 'run'>;
   readonly log: Log;
 }
 
 /** Registers the area of each connection's leases. */
-export function leasesArea({ connections, commands, jobs, log }: Needs, os: Implementer['leases']) {
+export function leasesArea({ connections, changes, commands, jobs, log }: Needs, os: Implementer['leases']) {
   const source = (ref: ConnectionRef) => leaseSource(() => connections.client(ref));
-  const leases = new Leases({ source, recorder: commands, jobs, log });
+  const onRevoked = (ref: ConnectionRef, revocation: Revocation) =>
+    recordRevokedKeys(connections.client(ref), changes.begin(ref, 'delete'), revocation);
+  const leases = new Leases({ source, recorder: commands, jobs, log, onRevoked });
   return {
     router: leasesRouter(os, leases),
     retain: (isThere) => leases.retain(isThere),

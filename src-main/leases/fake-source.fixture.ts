@@ -100,6 +100,7 @@ export class FakeLeases implements LeaseSource {
     return this.#answer(() => {
       this.#get(id);
       this.leases.delete(id);
+      return 1n;
     }, signal);
   }
 

@@ -33,6 +33,7 @@ import { followedLease } from './followed-lease';
 import { LeaseView } from './lease-view';
 import { countAll, type Counted, counted } from './count-all';
 import { revokeAll } from './revoke-all';
+import type { Revocation } from './revoked-keys';
 import type { LeaseSource } from './source';
 
 export interface LeasesOptions {
@@ -41,6 +42,8 @@ export interface LeasesOptions {
   readonly recorder: Recorder;
   readonly jobs: Pick<Jobs, 'run'>;
   readonly log: Log;
+  /** Notes the keys of a revoked lease in the journal; see `recordRevokedKeys`. */
+  readonly onRevoked?: (connection: ConnectionRef, revocation: Revocation) => Promise<string | null>;
   /** Milliseconds, monotonic; for tests. */
   readonly clock?: () => number;
 }
@@ -159,19 +162,9 @@ export class Leases implements Disposable {
   }
 
   /** Counts the attached keys; null when the user may not read them all. LEASE_NOT_FOUND. */
-  async countKeys(
-    connection: ConnectionRef,
-    id: string,
-    { clusterId, epoch, ...how }: AskOptions & Pick<CallOptions, 'heldAs'> = {},
-  ): Promise<Counted | null> {
-    try {
-      const options = { ...how, keys: true, ...expectedClusterOf({ clusterId, epoch }) };
-      const life = await this.#of(connection).source.timeToLive(idOf(id), options);
-      return await counted(life.keys);
-    } catch (error) {
-      if (error instanceof Failure && error.code === 'PERMISSION_DENIED') return null;
-      throw error;
-    }
+  async countKeys(connection: ConnectionRef, id: string, options: AskOptions = {}): Promise<Counted | null> {
+    const keys = await this.#keysOf(connection, id, options);
+    return keys && counted(keys);
   }
 
   /**
@@ -184,19 +177,21 @@ export class Leases implements Disposable {
     confirmed: number | null,
     { checksum, ...options }: AskOptions & { readonly checksum?: number | undefined } = {},
   ): Promise<RevokeResult> {
-    const now =
-      confirmed === null ? null : await this.countKeys(connection, id, { ...options, heldAs: 'LeaseRevoke' });
+    const keys =
+      confirmed === null ? null : await this.#keysOf(connection, id, { ...options, heldAs: 'LeaseRevoke' });
+    const now = keys && (await counted(keys));
     if (now && now.keys > 0) {
       const areOthers = checksum !== undefined && checksum !== now.checksum;
       if (areOthers || now.keys > (confirmed ?? 0)) return { kind: 'changed', keys: now.keys };
     }
     const leases = this.#of(connection);
-    await this.#recorded(connection, revokeCommand(id), () =>
+    const revision = await this.#recorded(connection, revokeCommand(id), () =>
       leases.source.revoke(idOf(id), options.signal, expectedClusterOf(options)),
     );
     leases.stopKeepAlive(idOf(id));
     leases.ended(idOf(id));
-    return { kind: 'revoked' };
+    const change = keys && (await this.#options.onRevoked?.(connection, { lease: idOf(id), revision, keys }));
+    return { kind: 'revoked', ...(change && { change }) };
   }
 
   /** Marks the leases that a list shows now, and counts them. NOT_FOUND. */
@@ -249,6 +244,21 @@ export class Leases implements Disposable {
 
   dispose(): Promise<void> {
     return this.#leases.dispose();
+  }
+
+  /** The attached keys; null when the user may not read them all. */
+  async #keysOf(
+    connection: ConnectionRef,
+    id: string,
+    { clusterId, epoch, ...how }: AskOptions & Pick<CallOptions, 'heldAs'>,
+  ): Promise<readonly Uint8Array[] | null> {
+    try {
+      const options = { ...how, keys: true, ...expectedClusterOf({ clusterId, epoch }) };
+      return (await this.#of(connection).source.timeToLive(idOf(id), options)).keys;
+    } catch (error) {
+      if (error instanceof Failure && error.code === 'PERMISSION_DENIED') return null;
+      throw error;
+    }
   }
 
   async #renew(connection: ConnectionRef, id: string, signal?: AbortSignal): Promise<number> {

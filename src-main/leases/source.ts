@@ -31,8 +31,8 @@ export interface LeaseSource {
   ): Promise<{ readonly id: bigint; readonly ttl: number }>;
   /** Returns the new TTL in seconds. LEASE_NOT_FOUND, and OTHER_CLUSTER as for `revoke`. */
   keepAlive(id: bigint, signal?: AbortSignal, expected?: ExpectedCluster): Promise<number>;
-  /** OTHER_CLUSTER when another cluster or history answers than the one that is meant. */
-  revoke(id: bigint, signal?: AbortSignal, expected?: ExpectedCluster): Promise<void>;
+  /** Returns the revision after it. OTHER_CLUSTER when another cluster or history answers than the one that is meant. */
+  revoke(id: bigint, signal?: AbortSignal, expected?: ExpectedCluster): Promise<bigint>;
   /** See `HeldWrites.holdJob`. */
   holdJob(signal: AbortSignal): Promise<void>;
   /** See `Lineage.present`. */

@@ -3,6 +3,7 @@ import type { Pattern } from '@shared/contract/playground';
 import type { HostCapabilities } from '../base/host/capabilities';
 import type { PerConnection } from '../base/per-connection';
 import type { Recorder } from '../base/etcdctl/recorder';
+import type { ChangeWriter } from '../changes/writer';
 import type { Connections } from '../connections/connections';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
@@ -15,12 +16,13 @@ import { timeLeft } from './sites/time-left';
 interface Needs {
   readonly patterns: PerConnection<Patterns>;
   readonly connections: Pick<Connections, 'client'>;
+  readonly changes: Pick<ChangeWriter, 'commit'>;
   readonly commands: Recorder;
   readonly host: Pick<HostCapabilities, 'launcher'>;
 }
 
 /** Registers the area of the four patterns. */
-export function patternsArea({ patterns, connections, commands, host }: Needs, os: Implementer['patterns']) {
+export function patternsArea({ patterns, connections, changes, commands, host }: Needs, os: Implementer['patterns']) {
   const playground = ({ connection, pattern }: { connection: ConnectionRef; pattern: Pattern }) =>
     patterns.get(connection).playground(pattern);
   const router = {
@@ -38,6 +40,7 @@ export function patternsArea({ patterns, connections, commands, host }: Needs, o
       const lease = patterns.get(input.connection).leaseAt(input.prefix);
       return changeConfig(input, {
         client: connections.client(input.connection),
+        changes,
         commands,
         lease,
         launcher: host.launcher,

@@ -187,19 +187,22 @@ export const leaseChoice = v.variant('kind', [
 ]);
 export type LeaseChoice = v.InferOutput<typeof leaseChoice>;
 
+/** The write's ID in the journal of changes; absent when it cannot be undone. */
+const change = v.exactOptional(v.string());
+
 /** The guard did not hold; nothing was written. `current` is the key as it is now, null when it does not exist. */
 const conflict = v.object({ kind: v.literal('conflict'), current: v.nullable(keyValue) });
 
 export const putResult = v.variant('kind', [
   /** `revision` is the key's new mod revision. */
-  v.object({ kind: v.literal('saved'), revision: decimal, clusterId }),
+  v.object({ kind: v.literal('saved'), revision: decimal, clusterId, change }),
   conflict,
 ]);
 export type PutResult = v.InferOutput<typeof putResult>;
 
 export const removeResult = v.variant('kind', [
   /** `deleted` is 0 when there was no such key and no guard, else 1. */
-  v.object({ kind: v.literal('removed'), revision: decimal, deleted: count }),
+  v.object({ kind: v.literal('removed'), revision: decimal, deleted: count, change }),
   conflict,
 ]);
 export type RemoveResult = v.InferOutput<typeof removeResult>;
@@ -211,12 +214,15 @@ export type RemoveResult = v.InferOutput<typeof removeResult>;
  */
 export const MAX_CHECKED_KEYS = 10_000;
 
+/** The largest folder whose deletion can be undone. Its keys and values count, and etcd may send them in one answer. */
+export const MAX_UNDONE_FOLDER = { keys: 100_000, bytes: 64 * 2 ** 20 } as const;
+
 /** How many keys a folder had at a revision of a cluster. */
 const counted = v.object({ count, revision: int64, ...readFrom.entries });
 export type Counted = v.InferOutput<typeof counted>;
 
 export const removePrefixResult = v.variant('kind', [
-  v.object({ kind: v.literal('removed'), revision: decimal, deleted: count }),
+  v.object({ kind: v.literal('removed'), revision: decimal, deleted: count, change }),
   /** New keys exist since the count; nothing was deleted. Has the new count, to be confirmed again. */
   v.object({ kind: v.literal('changed'), ...counted.entries }),
 ]);
@@ -235,6 +241,9 @@ export type PrefixRemovalScope = v.InferOutput<typeof prefixRemovalScope>;
  */
 const keyFolder = v.object({ prefix: bytes, within: folderParts });
 export type KeyFolder = v.InferOutput<typeof keyFolder>;
+
+/** With `keepsValues`, etcd sends the deleted values, for undo. Ask `fitsUndo` first. */
+const removal = { connection: connectionRef, ...keyFolder.entries, keepsValues: v.optional(v.boolean(), false) };
 
 /** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
@@ -278,7 +287,7 @@ export const keysJobs = {
       removingExisting: v.object({}),
       removingAll: v.object({}),
     },
-    result: v.object({ deleted: count, count }),
+    result: v.object({ deleted: count, count, change }),
   },
 } as const;
 
@@ -391,6 +400,8 @@ export const keys = {
   remove: procedure.input(v.object({ ...ofKey, guard })).output(removeResult),
   /** Counts the keys of a folder, in the cluster. KEY_EMPTY for an empty prefix. */
   countPrefix: procedure.input(v.object({ connection: connectionRef, ...keyFolder.entries })).output(counted),
+  /** Whether a folder is within `MAX_UNDONE_FOLDER`. Reads its values up to that size, and none if it has too many keys. */
+  fitsUndo: procedure.input(v.object({ connection: connectionRef, ...keyFolder.entries })).output(v.boolean()),
   /**
    * Deletes exactly the keys of a folder, in one transaction, unless keys were created among them since the
    * count. For `MAX_CHECKED_KEYS` keys at most. OTHER_CLUSTER, WENT_BACK or COUNT_OUTDATED, and nothing is deleted, when the
@@ -399,8 +410,7 @@ export const keys = {
   removePrefix: procedure
     .input(
       v.object({
-        connection: connectionRef,
-        ...keyFolder.entries,
+        ...removal,
         /** The result of `countPrefix` that the user confirmed. */
         confirmed: v.object({ ...counted.entries, count: v.pipe(count, v.maxValue(MAX_CHECKED_KEYS)) }),
       }),
@@ -410,8 +420,7 @@ export const keys = {
   removePrefixInBatches: procedure
     .input(
       v.object({
-        connection: connectionRef,
-        ...keyFolder.entries,
+        ...removal,
         confirmed: counted,
         scope: prefixRemovalScope,
       }),
@@ -424,5 +433,5 @@ export const keys = {
   /** One transaction. It saves nothing when one of its keys has changed since it was read. */
   writeSubtree: procedure
     .input(v.object({ connection: connectionRef, ...subtreeEdit.entries }))
-    .output(v.object({ saved: v.boolean() })),
+    .output(v.object({ saved: v.boolean(), change })),
 };

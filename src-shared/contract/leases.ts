@@ -121,8 +121,12 @@ const ofList = { list: v.string() };
 export const attachedQuery = v.object(ofLease);
 export type AttachedQuery = v.InferOutput<typeof attachedQuery>;
 
+/** The most keys of a revoked lease that Undo brings back. Each costs a read. */
+export const MAX_UNDONE_KEYS = 1000;
+
 export const revokeResult = v.variant('kind', [
-  v.object({ kind: v.literal('revoked') }),
+  /** `change` is the ID in the journal, if the deleted keys can be brought back. The lease cannot. */
+  v.object({ kind: v.literal('revoked'), change: v.exactOptional(v.string()) }),
   /** More or other keys are attached than were confirmed; nothing was done. Has the new count, to be confirmed again. */
   v.object({ kind: v.literal('changed'), keys: count }),
 ]);

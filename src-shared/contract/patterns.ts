@@ -121,7 +121,8 @@ const problem = v.object({ name: v.string(), detail: v.string() });
 export type Problem = v.InferOutput<typeof problem>;
 
 const changeResult = v.variant('kind', [
-  v.object({ kind: v.literal('saved'), revision: v.string() }),
+  /** `change` is its ID in the journal, for undo. */
+  v.object({ kind: v.literal('saved'), revision: v.string(), change: v.exactOptional(v.string()) }),
   /** A key has changed since the user saw it. */
   v.object({ kind: v.literal('conflict') }),
   v.object({ kind: v.literal('invalid'), problems: v.array(problem) }),

@@ -32,9 +32,10 @@ export async function grantLease(
   return { id: answer.ID, ttl: Number(answer.TTL) };
 }
 
-/** Revokes a lease, which deletes its keys. LEASE_NOT_FOUND. */
-export async function revokeLease(client: EtcdClient, id: bigint, options?: CallOptions): Promise<void> {
-  await client.call(Lease.method.leaseRevoke, { ID: id }, options);
+/** Revokes a lease, which deletes its keys, and returns the revision after that. LEASE_NOT_FOUND. */
+export async function revokeLease(client: EtcdClient, id: bigint, options?: CallOptions): Promise<bigint> {
+  const { header } = await client.call(Lease.method.leaseRevoke, { ID: id }, options);
+  return header?.revision ?? 0n;
 }
 
 /**

@@ -6,7 +6,8 @@ import { bytesOf, escapedOf } from '@shared/patterns/text';
 import { type EtcdctlCommand, recorded, type Recorder } from '../../base/etcdctl/recorder';
 import { operation, quoted } from '../../base/etcdctl/txn-text';
 import type { Launcher } from '../../base/programs/launcher';
-import { deleteOperation, putOperation, txn, unchangedSince } from '../../etcd/calls/kv';
+import type { ChangeWriter } from '../../changes/writer';
+import { deleteOperation, putOperation, unchangedSince } from '../../etcd/calls/kv';
 import type { EtcdClient } from '../../etcd/client/client';
 import { expectedClusterOf } from '../../etcd/expected-cluster';
 import { readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
@@ -16,6 +17,7 @@ import { problemsInOwnProcess } from './validate-in-own-process';
 
 interface Needs {
   readonly client: EtcdClient;
+  readonly changes: Pick<ChangeWriter, 'commit'>;
   readonly commands: Recorder;
   /** For new keys; 0 for none. */
   readonly lease: bigint;
@@ -35,7 +37,7 @@ interface Write {
 /** See `patterns.change` in the contract. Costs a read of the whole configuration, a request for each lease that is named, and a transaction. */
 export async function changeConfig(
   { connection, prefix, clusterId, edits, canary }: ConfigChange,
-  { client, commands, lease: usualLease, launcher, unsent }: Needs,
+  { client, changes, commands, lease: usualLease, launcher, unsent }: Needs,
 ): Promise<ChangeResult> {
   const expected = { ...expectedClusterOf({ clusterId }), unsent };
   const range = rangeOf({ pattern: 'config', prefix });
@@ -71,13 +73,14 @@ export async function changeConfig(
     ),
   };
   const action = { connection, area: 'keys', command: commandOf(guarded, writes) } as const;
-  const { succeeded, header } = await recorded(
+  const { answer, change } = await recorded(
     commands,
     action,
-    () => txn(client, request, options),
-    (answer) => answer.succeeded,
+    () => changes.commit(connection, 'edit', request, options),
+    (committed) => committed.answer.succeeded,
   );
-  return succeeded ? { kind: 'saved', revision: String(header?.revision) } : { kind: 'conflict' };
+  if (!answer.succeeded) return { kind: 'conflict' };
+  return { kind: 'saved', revision: String(answer.header?.revision), ...(change && { change }) };
 }
 
 /** etcd refuses a put with a lease that has ended, and a key that expired has such a lease. */
