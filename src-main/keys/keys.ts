@@ -1,4 +1,4 @@
-import { bytesEqual, prefixEnd, toText } from '@shared/bytes';
+import { prefixEnd, toText } from '@shared/bytes';
 import type {
   Counted,
   Guard,
@@ -129,11 +129,10 @@ export class Keys implements Disposable {
 
   /** `unsent` takes the write back while it was not sent; so does that of `remove` and `removePrefix`. */
   put(connection: ConnectionRef, action: PutAction, unsent?: AbortSignal): Promise<PutResult> {
-    const writer = this.#writer(connection, keepsValue(action) ? 'lease' : 'put');
     return this.#do(
       connection,
       { command: putCommand(action), on: one(action.key) },
-      () => edits.put(writer, action, { unsent }),
+      () => edits.put(this.#writer(connection, kindOf(action)), action, { unsent }),
       isNoConflict,
     );
   }
@@ -263,10 +262,9 @@ export class Keys implements Disposable {
   }
 }
 
-/** Whether a put changes nothing but the lease. */
-function keepsValue({ value, lease, guard }: PutAction): boolean {
-  const before = guard.kind === 'unchanged' ? guard.value : undefined;
-  return lease.kind !== 'keep' && before !== undefined && bytesEqual(before, value);
+/** The window names a lease for an existing key only to change that lease. */
+function kindOf({ lease, guard }: PutAction): ChangeKind {
+  return guard.kind === 'unchanged' && lease.kind !== 'keep' ? 'lease' : 'put';
 }
 
 function isNoConflict({ kind }: PutResult | RemoveResult): boolean {

@@ -4,6 +4,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
+import { announceChange } from '../../changes/undo';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
@@ -101,9 +102,13 @@ async function attach(to: LeaseChoice): Promise<boolean> {
     isChanged.value = true;
     return false;
   }
-  if (result.kind === 'conflict') closeAsGone();
-  else open.value = false;
-  return result.kind !== 'conflict';
+  if (result.kind === 'conflict') {
+    closeAsGone();
+    return false;
+  }
+  open.value = false;
+  announceChange(result.change ?? null, { title: t('contents.leaseChanged', { key: toText(key) }) });
+  return true;
 }
 </script>
 

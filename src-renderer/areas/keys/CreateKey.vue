@@ -4,6 +4,7 @@ import { fromText, toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
+import { announceChange } from '../../changes/undo';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { clearAfterSignIn } from '../../connection/saved';
 import { failureSentence } from '../../i18n/failure-text';
@@ -12,7 +13,6 @@ import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
-import { showToast } from '../../ui/overlays/toast';
 import WriteCancel from '../../members/WriteCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import UiField from '../../ui/form/UiField.vue';
@@ -214,9 +214,9 @@ async function submit(): Promise<void> {
       return;
     }
     forms.clear(sentForm);
+    announceChange(result.change ?? null, { title: t('keys.create.done', { key: toText(key.bytes) }) });
     // A user who has left the dialog is working on something else by now.
-    if (isLeft()) showToast({ tone: 'ok', title: t('keys.create.done', { key: toText(key.bytes) }) });
-    else openExisting(key.bytes);
+    if (!isLeft()) openExisting(key.bytes);
   } catch (error) {
     failed.value = { error, sent };
     // The user is told, and may want it there.

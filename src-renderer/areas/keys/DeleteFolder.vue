@@ -3,6 +3,7 @@ import { startsWith, toText } from '@shared/bytes';
 import { type Counted, type KeyRange, MAX_CHECKED_KEYS, prefixRemovalScope } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
+import { announceChange } from '../../changes/undo';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { partsFor, rangeText } from '../../i18n/range-text';
 import { t } from '../../i18n/text';
@@ -11,7 +12,6 @@ import JobProgress from '../../jobs/JobProgress.vue';
 import { troubleOf } from '../../jobs/words';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
-import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
@@ -26,6 +26,7 @@ import { useAttempt } from '../../actions/attempt';
 import { failureOf } from '../../rpc/failure';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
+import FolderUndo from './FolderUndo.vue';
 import { usePrefixCount } from './prefix-count';
 import { useRemovalJob } from './removal-job';
 
@@ -69,6 +70,11 @@ engine.keys.isAt({ connection, key: prefix, modRevision: '0' }).then(
 
 const hasEdits = computed(() => edited.some((key) => startsWith(key, prefix)));
 
+/** Whether the deletion can be undone; null while that is checked. */
+const canUndo = ref<boolean | null>(null);
+watch(counting, () => (canUndo.value = null));
+const removal = () => ({ ...folder(), keepsValues: canUndo.value === true });
+
 const typed = ref('');
 const changed = ref(false);
 const scope = ref<string>('existing');
@@ -99,6 +105,7 @@ const ready = computed(
     counted.value !== null &&
     counted.value.count > 0 &&
     !counting.value &&
+    canUndo.value !== null &&
     !starting.value &&
     (!mustType.value || typed.value === name),
 );
@@ -114,7 +121,7 @@ async function confirm(): Promise<void> {
   await attempt(() => (inBatches.value ? removeInBatches(confirmed) : remove(confirmed)));
 }
 async function remove(confirmed: Counted): Promise<void> {
-  const result = await engine.keys.removePrefix({ connection, ...folder(), confirmed }, sender);
+  const result = await engine.keys.removePrefix({ connection, ...removal(), confirmed }, sender);
   if (result.kind === 'changed') {
     conflicted(name);
     counted.value = result;
@@ -124,8 +131,7 @@ async function remove(confirmed: Counted): Promise<void> {
   }
   open.value = false;
   const revision = formatNumber(result.revision);
-  showToast({
-    tone: 'ok',
+  announceChange(result.change ?? null, {
     title: t('keys.removeFolder.done', { n: formatNumber(result.deleted) }, result.deleted),
     text: t(within.value ? 'keys.removeFolder.doneTextParts' : 'keys.removeFolder.doneText', {
       prefix: withMarks(name),
@@ -136,7 +142,7 @@ async function remove(confirmed: Counted): Promise<void> {
 }
 async function removeInBatches({ count, revision, clusterId, epoch }: Counted): Promise<void> {
   const wanted = scope.value === 'all' ? 'all' : 'existing';
-  await start({ ...folder(), confirmed: { count, revision, clusterId, epoch }, scope: wanted });
+  await start({ ...removal(), confirmed: { count, revision, clusterId, epoch }, scope: wanted });
   typed.value = '';
   changed.value = false;
 }
@@ -242,6 +248,12 @@ watch(
           </p>
         </template>
       </div>
+      <FolderUndo
+        v-if="counted && !gone && !counting"
+        :connection="connection"
+        :folder="folder()"
+        @known="(fits) => (canUndo = fits)"
+      />
       <KubernetesWarning :connection="connection" />
       <UnfinishedJobs :keys="name" deletes />
       <template v-if="inBatches && !gone">

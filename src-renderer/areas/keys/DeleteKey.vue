@@ -4,11 +4,11 @@ import type { KeyValue } from '@shared/contract/keys';
 import { leaseText } from '@shared/lease-id';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
+import { announceChange } from '../../changes/undo';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
-import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
@@ -74,8 +74,7 @@ async function confirm(): Promise<void> {
     // The user may have typed more while the deletion waited for a leader.
     if (keys.draftOf(connection, path) === given) keys.keepDraft(connection, path, null);
     open.value = false;
-    showToast({
-      tone: 'ok',
+    announceChange(result.change ?? null, {
       title: t('keys.remove.done', { key: withMarks(name) }),
       text: t('keys.remove.doneText', { revision: formatNumber(result.revision) }),
     });

@@ -142,6 +142,8 @@ export default {
       'No visible key is deleted with it. | 1 visible key is deleted with it. | {n} visible keys are deleted with it.',
     unknown: 'You cannot read all of its keys, so it is not known how many are deleted with it.',
     changed: 'The attached keys have changed, so nothing was revoked. Confirm again to delete them.',
+    undo: 'Undo can bring the keys back, but without a lease, so they no longer expire.',
+    noUndo: 'This cannot be undone.',
     typeCount: 'Type {n} to confirm',
     typeId: 'Type the lease ID to confirm',
     retry: 'Count again',
@@ -152,7 +154,7 @@ export default {
   revokeShown: {
     open: 'Revoke listed…',
     title: 'Revoke the listed leases?',
-    text: 'They end now, and every key attached to them is deleted, whether or not it matches a search. Leases granted from now on are kept, unless they reuse one of these IDs.',
+    text: 'They end now, and every key attached to them is deleted, whether or not it matches a search. Leases granted from now on are kept, unless they reuse one of these IDs. This cannot be undone.',
     all: 'No lease is left. | This revokes the only lease in the list. | No search is set, so this revokes all {n} leases in the list.',
     counting: 'Counting the attached keys…',
     keys: 'No key is attached now. | This deletes 1 key. | This deletes {n} keys.',

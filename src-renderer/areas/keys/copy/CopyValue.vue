@@ -4,13 +4,13 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyPlace } from '@shared/contract/contents';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, shallowRef, useId, watch } from 'vue';
+import { announceChange } from '../../../changes/undo';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../actions/attempt';
 import { engine } from '../../../rpc/engine';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import { showToast } from '../../../ui/overlays/toast';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
@@ -73,7 +73,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
       return;
     }
     open.value = false;
-    showToast({ tone: 'ok', title: t('contents.copyTo.done', { key: withMarks(toText(target.path)) }) });
+    announceChange(result.change ?? null, { title: t('contents.copyTo.done', { key: withMarks(toText(target.path)) }) });
   });
 }
 </script>

@@ -22,6 +22,7 @@ import {
 } from '../drafts/drafts';
 import { failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
+import { announceChange } from '../../../changes/undo';
 import { clearAfterSignIn } from '../../../connection/saved';
 import { readAgainAfterOutage } from '../../../members/outage';
 import { useStoppedCluster } from '../../../members/stopped';
@@ -319,6 +320,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
         return outcome;
       }
       settle(sent, over, result);
+      announceChange(result.change ?? null, { title: t('keys.unsaved.saved', { key: toText(key) }) });
       outcome = 'saved';
       return outcome;
     } catch (error) {
@@ -334,7 +336,6 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   /** A save can wait for a leader until long after the user has left the key. */
   function announce(outcome: SaveOutcome): void {
     keepSaveError();
-    if (outcome === 'saved') showToast({ tone: 'ok', title: t('keys.unsaved.saved', { key: toText(key) }) });
     if (outcome === 'conflict') announceConflict(toText(key));
     if (saveError.value) announceFailedWrite(saveError.value, { does: 'save', name: toText(key) });
   }

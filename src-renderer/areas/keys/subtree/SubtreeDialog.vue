@@ -82,10 +82,7 @@ async function goOn(): Promise<void> {
   await attempt(async () => {
     const outcome = await save(reviewed, sender);
     if (outcome === 'conflict') conflicted(toText(prefix));
-    if (outcome !== 'saved') return;
-    const n = reviewed.changes.size;
-    showToast({ tone: 'ok', title: t('subtree.saved', { n }, n) });
-    open.value = false;
+    if (outcome === 'saved') open.value = false;
   });
 }
 </script>

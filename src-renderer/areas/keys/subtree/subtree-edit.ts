@@ -1,6 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { MAX_SUBTREE, type SubtreeEdit, type SubtreeKey } from '@shared/contract/keys';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { announceChange } from '../../../changes/undo';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -158,6 +159,8 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
       if (!result) return 'discarded';
       if (result.saved) {
         drafts.delete(id);
+        const n = reviewed.changes.size;
+        announceChange(result.change ?? null, { title: t('subtree.saved', { n }, n) });
         return 'saved';
       }
     } catch (failure) {

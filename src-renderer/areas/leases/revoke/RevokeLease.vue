@@ -2,7 +2,9 @@
 import { leaseText } from '@shared/lease-id';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ReadFrom } from '@shared/contract/base/read-from';
+import { MAX_UNDONE_KEYS } from '@shared/contract/leases';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
+import { announceChange } from '../../../changes/undo';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../actions/attempt';
@@ -10,7 +12,6 @@ import { useMembers } from '../../../members/members';
 import NamespaceWarning from '../../../members/NamespaceWarning.vue';
 import { engine } from '../../../rpc/engine';
 import { readAgainAfterOutage } from '../../../members/outage';
-import { showToast } from '../../../ui/overlays/toast';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -53,6 +54,7 @@ const toType = computed(() => {
   if (keys === null) return name;
   return keys > TYPED_ABOVE ? String(keys) : null;
 });
+const canUndo = computed(() => (counted.value?.keys ?? Infinity) <= MAX_UNDONE_KEYS);
 const ready = computed(
   () =>
     counted.value !== null &&
@@ -89,8 +91,7 @@ async function confirm(): Promise<void> {
     }
     open.value = false;
     emit('revoked');
-    showToast({
-      tone: 'ok',
+    announceChange(result.change ?? null, {
       title: t('leases.revoke.done', { id: name }),
       text:
         keys === null || members.state?.isProxied
@@ -130,6 +131,9 @@ function forget(): void {
             counted.keys,
           )
         }}</template>
+      </p>
+      <p v-if="counted && counted.keys !== 0" :class="canUndo ? 'text-ink-muted' : 'text-warn'">
+        {{ t(canUndo ? 'leases.revoke.undo' : 'leases.revoke.noUndo') }}
       </p>
       <UiField
         v-if="toType !== null"

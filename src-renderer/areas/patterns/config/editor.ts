@@ -3,6 +3,7 @@ import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
 import { computed, reactive, shallowReactive, shallowRef, watch } from 'vue';
+import { announceChange } from '../../../changes/undo';
 import { useConnection } from '../../../connection/current';
 import { useOrphanedEdits } from '../../../connection/orphaned-edits';
 import { t } from '../../../i18n/text';
@@ -144,8 +145,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
           ? { ...draft, modRevision: sent.value === null ? '0' : result.revision, read: sent.value }
           : draft;
       });
-      showToast({
-        tone: 'ok',
+      announceChange(result.change ?? null, {
         title: t('patterns.config.saved', { revision: formatNumber(result.revision) }),
       });
     });

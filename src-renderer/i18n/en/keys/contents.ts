@@ -54,6 +54,15 @@ export default {
     checking: 'Checking the target… The copy has not started yet.',
     same: 'This is the original. Type another name.',
   },
+  leaseChanged: 'Changed the lease of {key}',
+  folderUndo: {
+    checking: 'Checking whether this can be undone…',
+    skip: 'Go on without Undo',
+    fits: 'You can undo this.',
+    tooLarge:
+      'This cannot be undone, because the folder has more than {keys} keys or {size}. To keep a copy, export it first.',
+    unchecked: 'This cannot be undone, because the folder’s size was not checked.',
+  },
   duplicate: {
     action: 'Duplicate folder…',
     command: 'Duplicate the open folder…',
