@@ -13,7 +13,7 @@ export function isSetting(name: string): boolean {
 }
 
 /** As many as a configuration can have keys. */
-const MAX_PROPERTIES = 1000;
+export const MAX_SETTINGS = 1000;
 
 /** A list whose length is checked first, because checking the items of a megabyte takes seconds. */
 const atMost = <T extends v.GenericSchema>(max: number, item: T) =>
@@ -22,7 +22,7 @@ const atMost = <T extends v.GenericSchema>(max: number, item: T) =>
     v.array(item),
   );
 
-const canary = v.object({ apps: atMost(100, v.string()), edits: atMost(MAX_PROPERTIES, edit) });
+const canary = v.object({ apps: atMost(100, v.string()), edits: atMost(MAX_SETTINGS, edit) });
 export type Canary = v.InferOutput<typeof canary>;
 
 /** Reads the escaped value of `CANARY`; null when there is none, or it is something else. */
@@ -47,7 +47,7 @@ export function propertiesOf(schema = ''): ReadonlyMap<string, Property | undefi
     jsonOf(plainOf(schema)),
   );
   const properties = read.success ? read.output.properties : {};
-  const names = Object.keys(properties).slice(0, MAX_PROPERTIES);
+  const names = Object.keys(properties).slice(0, MAX_SETTINGS);
   return new Map(
     names.map((name) => [name, v.parse(lenient(property), properties[name], { abortEarly: true })]),
   );

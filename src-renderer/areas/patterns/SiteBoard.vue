@@ -92,8 +92,7 @@ watch(
         </p>
         <SecretsButton v-if="editor?.hasSecrets" :is-masked="editor.isMasked" @click="editor.toggleSecrets" />
         <template v-if="editor"
-          ><EditSchema :editor="editor" /><CompareConfig :editor="editor" :is-stale="state.status !== 'live'"
-        /></template>
+          ><EditSchema :editor="editor" /><CompareConfig :editor="editor" /></template>
         <UiBadge :tone="state.status === 'live' ? 'ok' : 'warn'">{{
           t(`patterns.status.${state.status}`)
         }}</UiBadge>

@@ -88,7 +88,7 @@ it('a password is hidden in the form and in a trial until the user asks for it',
 
 it('a field stays while a password is typed into it, but one that is taken from elsewhere is hidden', async () => {
   const { form, editor } = formOf({ taken: '', typed: '' });
-  editor.noteCompared(sampleSite([entryOf(['taken', DSN])]));
+  editor.noteSecret(DSN, 'masked');
   editor.set('taken', DSN);
   await form.get('li:last-child textarea').setValue(DSN);
   expect(form.findAll('li').map((row) => row.find('textarea').exists())).toEqual([false, true]);

@@ -3,14 +3,14 @@ import { Undo2 } from '@lucide/vue';
 import type { SiteChange } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { CANARY, SCHEMA } from '@shared/patterns/config';
-import { computed, shallowRef } from 'vue';
+import { computed } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { formatNumber, shortened } from '../../../words/format';
 import { clockOf } from '../site/words';
-import type { ConfigEditor, Draft } from './editor';
-import RollBack from './RollBack.vue';
+import type { ConfigEditor } from './editor';
+import { reviewRollBack } from './reviews';
 
 /** The latest changes of a configuration. A rollback is a change, too, so it can be rolled back. */
 const { editor, history } = defineProps<{
@@ -18,8 +18,6 @@ const { editor, history } = defineProps<{
   history: readonly SiteChange[];
   isRecalling?: boolean;
 }>();
-
-const asked = shallowRef<{ readonly title: string; readonly edits: readonly Draft[] } | null>(null);
 
 const MAX_KEYS = 5;
 const hadKeysBefore = ({ revision }: SiteChange) =>
@@ -72,7 +70,7 @@ const changes = computed(() =>
           :icon="Undo2"
           :disabled="editor.busy || disabledReason !== undefined"
           :aria-label="title"
-          @click="asked = { title, edits: reversal }"
+          @click="reviewRollBack(editor, title, reversal)"
           >{{ t('patterns.history.rollBack') }}</UiButton
         >
       </p>
@@ -108,6 +106,5 @@ const changes = computed(() =>
     </li>
     <li v-if="isRecalling" class="text-ink-muted">{{ t('patterns.history.recalling') }}</li>
     <li v-else-if="changes.length === 0" class="text-ink-muted">{{ t('patterns.history.empty') }}</li>
-    <RollBack v-if="asked" v-bind="asked" :editor="editor" @close="asked = null" />
   </ol>
 </template>

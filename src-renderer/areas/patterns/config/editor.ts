@@ -151,7 +151,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     });
 
   const isMasked = shallowRef(true);
-  const { hasSecrets, maskedOf, noteCompared } = useMasks(state, () => drafts.value);
+  const { hasSecrets, maskedOf, noteSecret } = useMasks(state, () => drafts.value);
 
   /** A value in a few words, without its secrets while those are masked. A long one begins near its first difference from `other`. */
   function briefly(value: string | null, longest = 60, other: string | null = null): string {
@@ -163,6 +163,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   }
 
   return reactive({
+    connection: connection,
     prefix,
     entries,
     drafts,
@@ -177,7 +178,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     isMasked,
     hasSecrets,
     maskedOf,
-    noteCompared,
+    noteSecret,
     briefly,
     toggleSecrets: () => void (isMasked.value = !isMasked.value),
     /** What the schema refused in a field of the form. A refused rollback says nothing of the values that the form shows. */

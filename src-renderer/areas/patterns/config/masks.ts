@@ -1,19 +1,19 @@
 import type { Edit, SiteState } from '@shared/contract/patterns';
 import { CANARY, canaryOf } from '@shared/patterns/config';
 import { MASK } from '@shared/values/secrets';
-import { computed, shallowRef } from 'vue';
+import { computed, shallowReactive } from 'vue';
 
 /** What the engine says about the secrets of a configuration's values. All values are escaped text. */
 export function useMasks(state: () => SiteState, drafts: () => readonly Edit[]) {
-  /** The configuration that was last compared with this one, whose values an edit can take. */
-  const compared = shallowRef<SiteState | null>(null);
+  /** The masks of values that edits took from another configuration. */
+  const taken = shallowReactive(new Map<string, string>());
   const masks = computed(() => {
-    const all = new Map<string | null, string>();
+    const all = new Map<string | null, string>(taken);
     const add = (value: string | null, masked: string | undefined) => {
       if (value && masked !== undefined && !all.has(value)) all.set(value, masked);
     };
     const { entries, history } = state();
-    for (const { value, masked } of [...entries, ...(compared.value?.entries ?? [])]) add(value, masked);
+    for (const { value, masked } of entries) add(value, masked);
     for (const { before, after, maskedBefore, maskedAfter } of history.flatMap(({ keys }) => keys)) {
       add(before, maskedBefore);
       add(after, maskedAfter);
@@ -32,6 +32,6 @@ export function useMasks(state: () => SiteState, drafts: () => readonly Edit[]) 
     hasSecrets: computed(() => masks.value.size > 0),
     /** A value with its secrets masked; null when it has none. */
     maskedOf: (value: string | null) => masks.value.get(value) ?? null,
-    noteCompared: (other: SiteState): void => void (compared.value = other),
+    noteSecret: (value: string, masked: string): void => void taken.set(value, masked),
   };
 }
