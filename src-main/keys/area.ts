@@ -10,6 +10,7 @@ import type { ChangeWriter } from '../changes/writer';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { closing, ListViews, serveLive } from '../rpc/streams';
+import type { Sources } from '../sources/sources';
 import type { Values } from '../values/values';
 import { Contents, type ContentsNeeds } from './contents';
 import type { SortedFolder } from './contents/sorted-folder';
@@ -144,6 +145,7 @@ function sortedRouter(os: Implementer['keys']['sorted'], contents: Contents, tre
 /** The services that the search needs. */
 export type SearchNeeds = Omit<SearchesOptions, 'keys'> & {
   readonly dataFolder: string;
+  readonly sources?: Pick<Sources, 'findHitsWith'>;
   readonly connections: { has(connection: ConnectionRef): boolean };
 };
 
@@ -154,6 +156,7 @@ export function openSearch(
   keys: SearchesOptions['keys'],
 ) {
   const searches = new Searches({ ...needs, keys });
+  needs.sources?.findHitsWith((id) => searches.find(id)?.list().rows(0, Infinity) ?? null);
   const bookmarks = new Bookmarks(needs.dataFolder, (each) => needs.connections.has(each), needs.log);
   const views = new ListViews<SearchHit>();
   const router = {

@@ -5,6 +5,7 @@ import { type Counted, type KeyFolder, MAX_PATH, MAX_UNDONE_FOLDER } from '@shar
 import { truncated } from '../base/bytes/truncate';
 import type { Connections } from '../connections/connections';
 import { namingPermitted } from '../etcd/calls/grants';
+import { scan } from '../etcd/calls/scan';
 import { readSmallRange } from '../etcd/calls/small-range';
 import type { KeyValue } from '../etcd/gen/mvcc_pb';
 import { within } from '../etcd/ranges';
@@ -17,7 +18,6 @@ import { storeKind } from './contents/store-kind';
 import { countPrefix } from './edits';
 import { rangesOf, some } from './folder';
 import type { Keys } from './keys';
-import { scan } from './source/scan';
 import type { FolderChildren } from './tree/folder-children';
 
 export interface ContentsNeeds {

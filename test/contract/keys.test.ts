@@ -14,6 +14,7 @@ import { startCluster, type TestCluster } from '../support/etcd/etcd';
 import { until } from '../support/until';
 import { type Client, type Served, transports } from './transports';
 import { contentsNeeds } from '../support/keys/needs';
+import { changesOf } from '../support/keys/writer';
 
 const connection = { kind: 'local', cluster: 'demo' } as const;
 const text = (string: string) => new TextEncoder().encode(string);
@@ -45,7 +46,7 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     etcd = new EtcdClient({ endpoints: cluster.endpoints, leaderLost: () => leaderLost, log: silentLog });
     const os = implementer(silentLog);
     const jobs = new Jobs({ log: silentLog });
-    keys = new Keys({ client: () => etcd, recorder: commands, jobs, log: silentLog, lingerMs: 0 });
+    keys = new Keys({ client: () => etcd, changes: changesOf(() => etcd), recorder: commands, jobs, log: silentLog, lingerMs: 0 });
     const needs = contentsNeeds(() => etcd, jobs);
     served = await serve({
       keys: { ...keysRouter(os.keys, keys, needs), search: openSearch(needs, os.keys.search, keys).router },

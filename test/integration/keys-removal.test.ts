@@ -7,6 +7,7 @@ import { type RemovalReport, removeInBatches } from '../../src-main/keys/prefix-
 import { allKeys } from '../../src-main/keys/source/source';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
 import { until } from '../support/until';
+import { writerOf } from '../support/keys/writer';
 
 const text = (string: string) => new TextEncoder().encode(string);
 const folder = text('dir/');
@@ -55,7 +56,7 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     for (const beside of ['dir', 'dir.', 'dir0']) await put(client, { key: text(beside) });
     const confirmed = await countPrefix(client, { prefix: folder });
     const { report, told } = reporting();
-    const done = await removeInBatches(client, { prefix: folder, confirmed, scope: 'existing' }, report);
+    const done = await removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
     expect(done).toEqual({ deleted: 2500, left: 0 });
     expect(told).toEqual([0, 1000, 2000, 2500]);
     expect(await left()).toEqual(['dir', 'dir.', 'dir0']);
@@ -76,7 +77,7 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     write(`${nameOf(3)}+`);
     await Promise.all(writes);
     const { report } = reporting((deleted) => write(`${nameOf(1200)}.${deleted}`));
-    const done = await removeInBatches(client, { prefix: folder, confirmed, scope: 'existing' }, report);
+    const done = await removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
     await Promise.all(writes);
     expect(done.deleted).toBe(1499);
     expect(await left()).toEqual([...created].sort());
@@ -98,7 +99,7 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     });
     onTestFinished(() => racing.mockRestore());
     const { report, told } = reporting();
-    const done = await removeInBatches(client, { prefix: folder, confirmed, scope: 'existing' }, report);
+    const done = await removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
     expect(done).toEqual({ deleted: 10, left: 1 });
     expect(told.length).toBeGreaterThan(2);
     expect(await left()).toEqual([`${nameOf(4)}+`]);
@@ -110,7 +111,7 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     for (const name of ['dir/', nameOf(700), `${nameOf(999)}+`, 'dir/z'])
       await put(client, { key: text(name) });
     const { report } = reporting();
-    const done = await removeInBatches(client, { prefix: folder, confirmed, scope: 'all' }, report);
+    const done = await removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'all' }, report);
     expect(done).toEqual({ deleted: 1503, left: 0 });
     expect(await left()).toEqual([]);
   });
@@ -123,7 +124,7 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     try {
       const abort = new AbortController();
       const report: RemovalReport = { signal: abort.signal, deleted: (count) => (isLost = count === 1000) };
-      const cancelled = removeInBatches(own, { prefix: folder, confirmed, scope: 'existing' }, report);
+      const cancelled = removeInBatches(writerOf(own), { prefix: folder, confirmed, scope: 'existing' }, report);
       await until('a batch is held', () => own.held.state.value.length > 0);
       abort.abort();
       isLost = false;
@@ -140,7 +141,7 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     const { report, told } = reporting((deleted, abort) => {
       if (deleted === 2000) abort.abort();
     });
-    const cancelled = removeInBatches(client, { prefix: folder, confirmed, scope: 'existing' }, report);
+    const cancelled = removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
     await expect(cancelled).rejects.toMatchObject({ value: { code: 'CANCELLED' } });
     expect(told.at(-1)).toBe(2000);
     expect((await countPrefix(client, { prefix: folder })).count).toBe(1500);

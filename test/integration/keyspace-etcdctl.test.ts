@@ -18,6 +18,7 @@ import {
 import { allKeys } from '../../src-main/keys/source/source';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
+import { writerOf } from '../support/keys/writer';
 
 const run = promisify(execFile);
 const bytes = (text: string) => new Uint8Array(Buffer.from(text, 'latin1'));
@@ -97,7 +98,7 @@ describe.each(etcdFolders())('the commands of etcdctl $version', ({ folder }) =>
         const action: PutAction = { key: bytes(key), value, lease: { kind: 'none' }, guard };
         const after = await sameAs(
           () => Promise.resolve(),
-          () => edits.put(client, action),
+          () => edits.put(writerOf(client), action),
           () => putCommand(action),
         );
         expect(after).toHaveLength(1);
@@ -112,7 +113,7 @@ describe.each(etcdFolders())('the commands of etcdctl $version', ({ folder }) =>
       };
       await sameAs(
         () => Promise.resolve(),
-        () => edits.put(client, action),
+        () => edits.put(writerOf(client), action),
         () => putCommand(action),
       );
     }
@@ -137,7 +138,7 @@ describe.each(etcdFolders())('the commands of etcdctl $version', ({ folder }) =>
         const action = (): PutAction => ({ key, value, lease, guard: { kind: 'unchanged', modRevision } });
         const after = await sameAs(
           before,
-          () => edits.put(client, action()),
+          () => edits.put(writerOf(client), action()),
           () => putCommand(action()),
         );
         const expected = isChanged ? 'theirs' : 'new';
@@ -158,13 +159,13 @@ describe.each(etcdFolders())('the commands of etcdctl $version', ({ folder }) =>
     }
     for (const key of keys) {
       for (const guard of [{ kind: 'none' }, { kind: 'absent' }] as const) {
-        const action = () => edits.remove(client, bytes(key), guard);
+        const action = () => edits.remove(writerOf(client), bytes(key), guard);
         const after = await sameAs(before, action, () => removeCommand(bytes(key), guard));
         expect(after).toHaveLength(keys.length + (guard.kind === 'none' ? 3 : 4));
       }
     }
     const counted = () => edits.countPrefix(client, { prefix: bytes('dir/') });
-    const removed = async () => edits.removePrefix(client, { prefix: bytes('dir/') }, await counted());
+    const removed = async () => edits.removePrefix(writerOf(client), { prefix: bytes('dir/') }, await counted());
     const after = await sameAs(before, removed, () => removePrefixCommand({ prefix: bytes('dir/') }));
     expect(after).toHaveLength(keys.length + 2);
   });

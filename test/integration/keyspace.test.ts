@@ -14,6 +14,7 @@ import { TreeView } from '../../src-main/keys/tree/tree-view';
 import { prefixEnd } from '../../src-shared/bytes';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
 import { until } from '../support/until';
+import { writerOf } from '../support/keys/writer';
 
 const text = (string: string) => new TextEncoder().encode(string);
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex');
@@ -107,12 +108,12 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
           ]);
           const guard = { kind: 'unchanged', modRevision: current?.modRevision ?? '' } as const;
           const value = text('edited');
-          const saved = await putGuarded(client, { key: path, value, lease: { kind: 'keep' }, guard });
+          const saved = await putGuarded(writerOf(client), { key: path, value, lease: { kind: 'keep' }, guard });
           expect(saved.kind).toBe('saved');
           const edited = await get(client, path, null, { log });
           expect(edited.current?.value).toEqual(value);
           const modRevision = edited.current?.modRevision ?? '';
-          expect((await remove(client, path, { kind: 'unchanged', modRevision })).kind).toBe('removed');
+          expect((await remove(writerOf(client), path, { kind: 'unchanged', modRevision })).kind).toBe('removed');
         }
         await until('the tree is empty', () => tree.length === 0);
         expect(await fresh()).toEqual([]);
@@ -162,11 +163,11 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
     expect(counted.count).toBe(2);
     await put(client, { key: text('test/2'), value: text('changed') });
     await put(client, { key: text('test/3') });
-    const refused = await removePrefix(client, { prefix: text('test/') }, counted);
+    const refused = await removePrefix(writerOf(client), { prefix: text('test/') }, counted);
     expect(refused).toMatchObject({ kind: 'changed', count: 3 });
     if (refused.kind !== 'changed') throw new Error('not refused');
     await put(client, { key: text('test/2'), value: text('changed again') });
-    expect(await removePrefix(client, { prefix: text('test/') }, refused)).toMatchObject({
+    expect(await removePrefix(writerOf(client), { prefix: text('test/') }, refused)).toMatchObject({
       kind: 'removed',
       deleted: 3,
     });
@@ -175,23 +176,23 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
 
   it('are saved only while they are as they were read; what is there instead comes back', async () => {
     const [one, value, lease] = [text('k'), text('mine'), { kind: 'keep' } as const];
-    const absent = await putGuarded(client, { key: one, value, lease, guard: { kind: 'absent' } });
+    const absent = await putGuarded(writerOf(client), { key: one, value, lease, guard: { kind: 'absent' } });
     if (absent.kind !== 'saved') throw new Error('not saved');
-    const twice = await putGuarded(client, { key: one, value, lease, guard: { kind: 'absent' } });
+    const twice = await putGuarded(writerOf(client), { key: one, value, lease, guard: { kind: 'absent' } });
     expect(twice).toMatchObject({
       kind: 'conflict',
       current: { modRevision: absent.revision, version: '1' },
     });
     await put(client, { key: one, value: text('theirs') });
     const guard = { kind: 'unchanged', modRevision: absent.revision } as const;
-    const late = await putGuarded(client, { key: one, value, lease, guard });
+    const late = await putGuarded(writerOf(client), { key: one, value, lease, guard });
     expect(late.kind === 'conflict' && late.current?.value).toEqual(text('theirs'));
-    expect((await remove(client, one, guard)).kind).toBe('conflict');
-    expect(await putGuarded(client, { key: one, value, lease, guard: { kind: 'none' } })).toMatchObject({
+    expect((await remove(writerOf(client), one, guard)).kind).toBe('conflict');
+    expect(await putGuarded(writerOf(client), { key: one, value, lease, guard: { kind: 'none' } })).toMatchObject({
       kind: 'saved',
     });
-    expect(await remove(client, one, { kind: 'none' })).toMatchObject({ kind: 'removed', deleted: 1 });
-    expect(await putGuarded(client, { key: one, value, lease, guard })).toEqual({
+    expect(await remove(writerOf(client), one, { kind: 'none' })).toMatchObject({ kind: 'removed', deleted: 1 });
+    expect(await putGuarded(writerOf(client), { key: one, value, lease, guard })).toEqual({
       kind: 'conflict',
       current: null,
     });
@@ -219,7 +220,7 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
     const granted = await cluster.etcdctl(['lease', 'grant', '600']);
     const id = /lease (\w+) granted/.exec(granted)?.[1]?.replace(/^0+/, '') ?? '';
     const leased = (lease: Parameters<typeof putGuarded>[1]['lease']) =>
-      putGuarded(client, { key: text('k'), value: none, lease, guard: { kind: 'none' } });
+      putGuarded(writerOf(client), { key: text('k'), value: none, lease, guard: { kind: 'none' } });
     const leaseNow = async () => (await get(client, text('k'), null, { log })).current?.lease;
     await leased({ kind: 'keep' });
     expect(await leaseNow()).toBeNull();
@@ -235,7 +236,7 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
   it('refuse a value that is larger than the server takes, and stay as they were', async () => {
     const value = new Uint8Array(2 * 1024 * 1024);
     const action = { key: text('k'), value, lease: { kind: 'keep' }, guard: { kind: 'absent' } } as const;
-    await expect(putGuarded(client, action)).rejects.toMatchObject({ code: 'REQUEST_TOO_LARGE' });
+    await expect(putGuarded(writerOf(client), action)).rejects.toMatchObject({ code: 'REQUEST_TOO_LARGE' });
     expect(await fresh()).toEqual([]);
   });
 });

@@ -20,6 +20,7 @@ import { shellLine } from '../../src-main/base/etcdctl/shell-line';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
 import { contentsNeeds } from '../support/keys/needs';
 import { until } from '../support/until';
+import { changesOf } from '../support/keys/writer';
 
 const connection: ConnectionRef = { kind: 'local', cluster: 'test' };
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -77,7 +78,7 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
   function as(user: string) {
     const client = clientOf(user);
     const recorder = { record: (action: RecordedAction) => void told.push(action) };
-    keys = store.add(new Keys({ client: () => client, recorder, jobs, log: silentLog }));
+    keys = store.add(new Keys({ client: () => client, changes: changesOf(() => client), recorder, jobs, log: silentLog }));
     contents = new Contents(
       keys,
       contentsNeeds(() => client, jobs),
@@ -169,7 +170,7 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
   it('loses nothing outside of its prefix, whatever ranges are named', async () => {
     const client = root;
     const recorder = { record: () => undefined };
-    const all = store.add(new Keys({ client: () => client, recorder, jobs, log: silentLog }));
+    const all = store.add(new Keys({ client: () => client, changes: changesOf(() => client), recorder, jobs, log: silentLog }));
     await put(root, { key: bytes('elsewhere') });
     const within = [allKeys];
     const counted = await all.countPrefix(connection, { prefix, within });

@@ -23,6 +23,7 @@ const prefix = new TextEncoder().encode('/app/');
 const connection = { kind: 'local', cluster: 'c1' } as const;
 
 enableAutoUnmount(afterEach);
+answerAlways(calls.fitsUndo, () => Promise.resolve(true));
 answerAlways(fakeEngine.keys.isAt, () => Promise.resolve(true));
 
 async function show(count: number, filtered = false) {
@@ -192,7 +193,7 @@ describe('the deletion of a folder', () => {
     calls.removePrefix.mockResolvedValue({ kind: 'removed', revision: '1305', deleted: 7 });
     await submit();
     const confirmed = { count: 7, revision: '1300' };
-    expect(calls.removePrefix).toHaveBeenLastCalledWith({ connection, prefix, within, confirmed }, anySender);
+    expect(calls.removePrefix).toHaveBeenLastCalledWith({ connection, prefix, within, keepsValues: true, confirmed }, anySender);
     expect(toasts.value.at(-1)?.text).toBe('In the permitted ranges of /app/, at revision 1,305');
   });
 

@@ -11,6 +11,7 @@ import { bytes, clientOf, keysOf, logOf, start, textsOf } from '../../support/et
 import { kept } from '../../support/for-test';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
+import { writerOf } from '../../support/keys/writer';
 
 describe.each(etcdFolders())('etcd $version: a restore past the old revision is noticed', ({ folder }) => {
   /** Two histories of one cluster ID that agree up to revision 3. The client reaches the old one. */
@@ -131,7 +132,7 @@ describe.each(etcdFolders())('etcd $version: a restore past the old revision is 
     await until('the tree has noticed', () => client.lineage.epoch === 1);
     const changes = [{ key: bytes('later'), value: bytes(''), modRevision: '0' }];
     const edit = { prefix, changes, clusterId: read?.clusterId, epoch: read?.epoch };
-    await expect(writeSubtree(client, edit, {})).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
+    await expect(writeSubtree(writerOf(client), edit, {})).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
   });
 
   it('by the tree alone, when the connection signs in again', async () => {

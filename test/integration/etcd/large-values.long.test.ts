@@ -5,6 +5,7 @@ import { KV, RangeRequestSchema } from '../../../src-main/etcd/gen/kv_pb';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { get, isAt, put } from '../../../src-main/keys/edits';
 import { encoded, LyingServer } from '../../support/etcd/lying-server';
+import { writerOf } from '../../support/keys/writer';
 
 const MIB = 2 ** 20;
 
@@ -58,7 +59,7 @@ describe('a key with a value that no window could show', () => {
     const client = await connect(8 * MIB + 1);
     const guard = { kind: 'unchanged', modRevision: '2' } as const;
     const action = { key, value: key, lease: { kind: 'keep' }, guard } as const;
-    await expect(put(client, action)).rejects.toMatchObject(tooLarge);
+    await expect(put(writerOf(client), action)).rejects.toMatchObject(tooLarge);
   });
 
   it('is read as long as it can be shown', async () => {

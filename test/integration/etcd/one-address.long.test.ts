@@ -16,6 +16,7 @@ import { firstEtcd, startCluster, type TestCluster, twin } from '../../support/e
 import { startProxy } from '../../support/etcd/proxies';
 import { putAll } from '../../support/etcd/put-all';
 import { TcpProxy } from '../../support/tcp-proxy';
+import { writerOf } from '../../support/keys/writer';
 
 const folder = { prefix: Buffer.from('x/') };
 
@@ -125,7 +126,7 @@ it.each([
   };
   const report = { signal: new AbortController().signal, deleted };
   await expect(
-    removeInBatches(client, { ...folder, confirmed, scope: 'existing' }, report),
+    removeInBatches(writerOf(client), { ...folder, confirmed, scope: 'existing' }, report),
   ).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
   expect(await countPrefix(second.client, folder)).toMatchObject({ count: 2600 });
 });
@@ -141,10 +142,10 @@ it('nothing that was confirmed is done in another history of the same cluster ID
   const again = await countPrefix(client, folder);
 
   const refused = { code: 'OTHER_CLUSTER' };
-  await expect(removePrefix(client, folder, confirmed)).rejects.toMatchObject(refused);
+  await expect(removePrefix(writerOf(client), folder, confirmed)).rejects.toMatchObject(refused);
   await expect(leases.keepAlive(7n, undefined, expected)).rejects.toMatchObject(refused);
   await expect(leases.revoke(7n, undefined, expected)).rejects.toMatchObject(refused);
-  expect(await removePrefix(client, folder, again)).toMatchObject({ deleted: 3 });
+  expect(await removePrefix(writerOf(client), folder, again)).toMatchObject({ deleted: 3 });
 });
 
 it('a read from a member’s own store does not come from the cache of etcd’s gRPC proxy', async () => {

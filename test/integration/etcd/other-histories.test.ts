@@ -14,6 +14,7 @@ import { bytes, clientOf, keysOf, logOf, start, textsOf } from '../../support/et
 import { kept } from '../../support/for-test';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
+import { writerOf } from '../../support/keys/writer';
 
 /** For a removal that nobody cancels. */
 const unwatched = () => ({ signal: new AbortController().signal, deleted: () => undefined });
@@ -185,16 +186,16 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
 
     proxy.redirect(second.node.clientPort);
     await until('it is refused', async () => {
-      const failure = await edits.put(client, edit).catch((error: unknown) => error);
+      const failure = await edits.put(writerOf(client), edit).catch((error: unknown) => error);
       // Until a new connection leads to the second one.
       if (isFailure(failure) && failure.code === 'ENDPOINT_UNREACHABLE') return false;
       expect(failure).toMatchObject({ code: 'OTHER_CLUSTER', data: { action: 'Txn' } });
       return true;
     });
-    await expect(edits.remove(client, bytes('k'), guard)).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
+    await expect(edits.remove(writerOf(client), bytes('k'), guard)).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
     const created = { ...edit, key: bytes('new'), lease: { kind: 'none' } } as const;
     await expect(
-      edits.put(client, { ...created, guard: { kind: 'absent', clusterId } }),
+      edits.put(writerOf(client), { ...created, guard: { kind: 'absent', clusterId } }),
     ).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
     expect(await edits.isAt(client, bytes('k'), base)).toBe(false);
     for (const { node } of [first, second])
@@ -216,7 +217,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     proxy.redirect(second.node.clientPort);
     await until('it is refused', async () => {
       const failure = await edits
-        .removePrefix(client, counted, counted.confirmed)
+        .removePrefix(writerOf(client), counted, counted.confirmed)
         .catch((error: unknown) => error);
       // Until a new connection leads to the second one.
       if (isFailure(failure) && failure.code === 'ENDPOINT_UNREACHABLE') return false;
@@ -224,7 +225,7 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       return true;
     });
     for (const scope of ['existing', 'all'] as const)
-      await expect(removeInBatches(client, { ...counted, scope }, unwatched())).rejects.toMatchObject({
+      await expect(removeInBatches(writerOf(client), { ...counted, scope }, unwatched())).rejects.toMatchObject({
         code: 'OTHER_CLUSTER',
       });
     expect((await edits.countPrefix(clientOf([second.node.clientUrl]), counted)).count).toBe(2);
@@ -260,17 +261,17 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     for (const other of [{ createRevision: modRevision }, { version: '1' }]) {
       const guard = { kind: 'unchanged', modRevision, ...other } as const;
       const edit = { key: bytes('k'), value: bytes('edited'), lease: { kind: 'keep' }, guard } as const;
-      expect(await edits.put(client, edit)).toMatchObject({ kind: 'conflict', current: { version: '2' } });
-      expect(await edits.remove(client, bytes('k'), guard)).toMatchObject({ kind: 'conflict' });
+      expect(await edits.put(writerOf(client), edit)).toMatchObject({ kind: 'conflict', current: { version: '2' } });
+      expect(await edits.remove(writerOf(client), bytes('k'), guard)).toMatchObject({ kind: 'conflict' });
       expect(await edits.isAt(client, bytes('k'), { modRevision, ...other })).toBe(false);
     }
     const over = (value: string) => ({ kind: 'unchanged', modRevision, value: bytes(value) }) as const;
     const edit = { key: bytes('k'), value: bytes(''), lease: { kind: 'keep' } } as const;
-    expect(await edits.put(client, { ...edit, guard: over('lost') })).toMatchObject({ kind: 'conflict' });
-    expect(await edits.remove(client, bytes('k'), over(''))).toMatchObject({ kind: 'conflict' });
-    const saved = await edits.put(client, { ...edit, guard: over('two') });
+    expect(await edits.put(writerOf(client), { ...edit, guard: over('lost') })).toMatchObject({ kind: 'conflict' });
+    expect(await edits.remove(writerOf(client), bytes('k'), over(''))).toMatchObject({ kind: 'conflict' });
+    const saved = await edits.put(writerOf(client), { ...edit, guard: over('two') });
     const empty = { ...over(''), modRevision: saved.kind === 'saved' ? saved.revision : '' };
-    expect(await edits.remove(client, bytes('k'), empty)).toMatchObject({ kind: 'removed' });
+    expect(await edits.remove(writerOf(client), bytes('k'), empty)).toMatchObject({ kind: 'removed' });
   });
 
   it.each(['compacted again', 'cut off again'])(

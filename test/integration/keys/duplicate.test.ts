@@ -11,6 +11,7 @@ import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putAll } from '../../support/etcd/put-all';
 import { connection, serveKeys } from '../../support/keys/served-keys';
 import { until } from '../../support/until';
+import { writerOf } from '../../support/keys/writer';
 
 let cluster: TestCluster;
 let served: ReturnType<typeof serveKeys>;
@@ -101,6 +102,6 @@ it('a copy and a removal name the key that is too long for their requests', asyn
   const report = { signal: new AbortController().signal, deleted: () => undefined };
   const prefix = Buffer.from('/long/');
   const confirmed = await countPrefix(client, { prefix }, report);
-  const removal = removeInBatches(client, { prefix, confirmed, scope: 'existing' }, report);
+  const removal = removeInBatches(writerOf(client), { prefix, confirmed, scope: 'existing' }, report);
   await expect(removal).rejects.toMatchObject({ code: 'REQUEST_TOO_LARGE', data: { key } });
 });

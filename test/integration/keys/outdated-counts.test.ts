@@ -1,12 +1,13 @@
 import { cpSync, rmSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
-import { compact, deleteOperation, put } from '../../../src-main/etcd/calls/kv';
-import { txnSince } from '../../../src-main/etcd/calls/txn-since';
+import { compact, put } from '../../../src-main/etcd/calls/kv';
+import { checkedSince } from '../../../src-main/etcd/calls/txn-since';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import * as edits from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { writerOf } from '../../support/keys/writer';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 /** For a removal that nobody cancels. */
@@ -44,23 +45,22 @@ describe.each(etcdFolders())('in etcd $version,', ({ folder }) => {
     await node.healthy();
     await put(client, { key: bytes('f/new'), value: bytes('') });
     const wentBack = { code: 'WENT_BACK', data: { revision: counted.confirmed.revision } };
-    await expect(edits.removePrefix(client, counted, counted.confirmed)).rejects.toMatchObject(wentBack);
+    await expect(edits.removePrefix(writerOf(client), counted, counted.confirmed)).rejects.toMatchObject(wentBack);
     for (const scope of ['existing', 'all'] as const)
-      await expect(removeInBatches(client, { ...counted, scope }, unwatched())).rejects.toMatchObject(
+      await expect(removeInBatches(writerOf(client), { ...counted, scope }, unwatched())).rejects.toMatchObject(
         wentBack,
       );
     // A restore can also come between the count's check and the transaction.
     const since = { key: bytes('f/1'), revision: BigInt(counted.confirmed.revision) };
-    const deletion = { compare: [], success: [deleteOperation({ key: since.key })] };
-    await expect(txnSince(client, since, deletion)).rejects.toMatchObject(wentBack);
+    await expect(checkedSince(client, since)).rejects.toMatchObject(wentBack);
 
     // The other history passes the revision of the count, and is then compacted, as after a restore that raises revisions.
     for (let n = 0; n < 12; n++) await put(client, { key: bytes('other'), value: bytes('') });
     for (const compacted of [0n, BigInt(counted.confirmed.revision) + 1n]) {
       if (compacted > 0n) await compact(client, { revision: compacted });
       for (const remove of [
-        () => edits.removePrefix(client, counted, counted.confirmed),
-        () => removeInBatches(client, { ...counted, scope: 'existing' }, unwatched()),
+        () => edits.removePrefix(writerOf(client), counted, counted.confirmed),
+        () => removeInBatches(writerOf(client), { ...counted, scope: 'existing' }, unwatched()),
       ])
         await expect(remove()).rejects.toMatchObject({ code: 'COUNT_OUTDATED' });
     }
@@ -73,7 +73,7 @@ describe.each(etcdFolders())('in etcd $version,', ({ folder }) => {
     const confirmed = await edits.countPrefix(client, { prefix: bytes('f/') });
     for (let n = 0; n < 3; n++) await put(client, { key: bytes('other'), value: bytes('') });
     await compact(client, { revision: 5n });
-    expect(await edits.removePrefix(client, { prefix: bytes('f/') }, confirmed)).toMatchObject({
+    expect(await edits.removePrefix(writerOf(client), { prefix: bytes('f/') }, confirmed)).toMatchObject({
       kind: 'removed',
       deleted: 1,
     });

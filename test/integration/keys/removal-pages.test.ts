@@ -7,6 +7,7 @@ import { countPrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import type { PrefixRemovalScope } from '../../../src-shared/contract/keys';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { writerOf } from '../../support/keys/writer';
 
 const { input, output } = KV.method.range;
 const header = { memberId: 1n, clusterId: 1n, revision: 5n };
@@ -21,7 +22,7 @@ async function removeFrom(lie: Lie, scope: PrefixRemovalScope): Promise<void> {
   const folder = { prefix: Buffer.from('a/') };
   const { signal } = new AbortController();
   const confirmed = await countPrefix(client, folder, { signal });
-  await removeInBatches(client, { ...folder, confirmed, scope }, { signal, deleted: () => undefined });
+  await removeInBatches(writerOf(client), { ...folder, confirmed, scope }, { signal, deleted: () => undefined });
 }
 
 it('a removal asks for few keys while it does not know how narrow the link is', async () => {

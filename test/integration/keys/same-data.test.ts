@@ -5,6 +5,7 @@ import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { countPrefix, removePrefix } from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { writerOf } from '../../support/keys/writer';
 
 const folder = { prefix: Buffer.from('f/') };
 const pair = (key: string) => ({ key: Buffer.from(key), value: Buffer.from('') });
@@ -38,9 +39,9 @@ describe.each(etcdFolders())('the members of etcd $version', (etcd) => {
       return counted;
     }
 
-    await removePrefix(client, folder, await compactedCount());
+    await removePrefix(writerOf(client), folder, await compactedCount());
     const report = { signal: new AbortController().signal, deleted: () => undefined };
-    await removeInBatches(client, { ...folder, confirmed: await compactedCount(), scope: 'all' }, report);
+    await removeInBatches(writerOf(client), { ...folder, confirmed: await compactedCount(), scope: 'all' }, report);
     expect(counts).toEqual([
       [0, 0, 0],
       [0, 0, 0],

@@ -5,6 +5,7 @@ import { grantLease } from '../../../src-main/etcd/calls/lease';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { readSubtree, writeSubtree } from '../../../src-main/keys/subtree';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { writerOf } from '../../support/keys/writer';
 
 const text = (string: string) => new TextEncoder().encode(string);
 const change = (key: string, value: string | null, modRevision = '0') => ({
@@ -26,7 +27,7 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
   });
   const read = (prefix: string) => readSubtree(client, text(prefix), {});
   const write = (prefix: string, changes: ReturnType<typeof change>[]) =>
-    writeSubtree(client, { prefix: text(prefix), changes }, {});
+    writeSubtree(writerOf(client), { prefix: text(prefix), changes }, {});
 
   it('is saved completely or not at all, and keeps its leases', async () => {
     await grantLease(client, { id: 7n, ttl: 600 });
@@ -71,7 +72,7 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     await cluster.etcdctl([verb, at + path, ...(verb === 'put' ? ['0'] : [])]);
     const changes = [change(`${at}list/0/url`, 'b', keys[0]?.modRevision)];
     const guarded = [{ prefix: text(`${at}list/`), keys }];
-    expect(await writeSubtree(client, { prefix: text(at), changes, guarded }, {})).toEqual({ saved });
+    expect(await writeSubtree(writerOf(client), { prefix: text(at), changes, guarded }, {})).toMatchObject({ saved });
   });
 
   it('stays within the conditions that etcd allows when many keys change', async () => {

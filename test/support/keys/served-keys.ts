@@ -11,6 +11,7 @@ import { keysArea } from '../../../src-main/keys/area';
 import { implementer } from '../../../src-main/rpc/implementer';
 import { callContext } from '../../../src-main/rpc/open-streams';
 import { contentsNeeds } from './needs';
+import { changesOf } from './writer';
 
 export const connection = { kind: 'remote', id: 'plain' } as const;
 export const readOnly = { kind: 'remote', id: 'read-only' } as const;
@@ -27,7 +28,7 @@ export function serveKeys(endpoints: readonly string[], log = silentLog) {
     ref.kind === 'remote' && ref.id === readOnly.id ? reader : client;
   const jobs = new Jobs({ log });
   const area = keysArea(
-    { ...contentsNeeds(clientOf, jobs), commands: new CommandLog(), log },
+    { ...contentsNeeds(clientOf, jobs), changes: changesOf(clientOf), commands: new CommandLog(), log },
     implementer(log).keys,
   );
   const keys = createRouterClient(area.router, callContext());
