@@ -61,10 +61,29 @@ describe('the deletion of a folder', () => {
     expect(button('Delete 42 keys')?.attributes('disabled')).toBeUndefined();
     await submit();
     const confirmed = { count: 42, revision: '1204' };
-    expect(calls.removePrefix).toHaveBeenCalledExactlyOnceWith({ connection, prefix, confirmed }, anySender);
+    expect(calls.removePrefix).toHaveBeenCalledExactlyOnceWith({ connection, prefix, keepsValues: true, confirmed }, anySender);
     expect(removed).toHaveBeenCalledExactlyOnceWith(prefix);
     expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
     expect(toasts.value.at(-1)?.title).toBe('Deleted 42 keys');
+  });
+
+  it('says beforehand that a large folder cannot be undone, and asks for none of its values', async () => {
+    calls.fitsUndo.mockResolvedValue(false);
+    const { wrapper, submit } = await show(42);
+    expect(wrapper.text()).toContain('This cannot be undone, because the folder has more than 100,000 keys');
+    await submit();
+    expect(calls.removePrefix.mock.lastCall?.[0].keepsValues).toBe(false);
+  });
+
+  it('waits for the check of its size, unless the user goes on without Undo', async () => {
+    calls.fitsUndo.mockReturnValue(new Promise(() => undefined));
+    const { button, submit } = await show(42);
+    await submit();
+    expect(calls.removePrefix).not.toHaveBeenCalled();
+    await button('Go on without Undo')?.trigger('click');
+    await submit();
+    expect(calls.fitsUndo.mock.lastCall?.[1]?.signal?.aborted).toBe(true);
+    expect(calls.removePrefix.mock.lastCall?.[0].keepsValues).toBe(false);
   });
 
   it('says what becomes of unsaved edits, if the folder has any', async () => {
@@ -132,6 +151,7 @@ describe('the deletion of a folder', () => {
     expect(calls.removePrefixInBatches).toHaveBeenLastCalledWith({
       connection,
       prefix,
+      keepsValues: true,
       confirmed,
       scope: 'existing',
     });
@@ -255,6 +275,18 @@ describe('the deletion of a folder', () => {
     expect(removed).not.toHaveBeenCalled();
   });
 
+  it('offers Undo when its job is done, also after the dialog was closed', async () => {
+    const { wrapper, submit } = await show(20_000);
+    calls.removePrefixInBatches.mockResolvedValue({ job: 'j1' });
+    await wrapper.get('input').setValue('/app/');
+    await submit();
+    wrapper.unmount();
+    const result = { deleted: 20_000, count: 0, change: 'c1' };
+    await tell(jobOf({ status: { state: 'done', endedAt: '2026-11-27T12:00:09.000Z', result } }));
+    expect(toasts.value.at(-1)?.title).toContain('Deleted 20,000 keys');
+    expect(toasts.value.at(-1)?.action?.label).toBe('Undo');
+  });
+
   it('offers the permitted ranges when its job is refused', async () => {
     const { wrapper, button, submit } = await show(20_000);
     calls.removePrefixInBatches.mockResolvedValue({ job: 'j1' });
@@ -272,7 +304,7 @@ describe('the deletion of a folder', () => {
     await submit();
     const confirmed = { count: 7, revision: '1300' };
     expect(calls.removePrefix).toHaveBeenLastCalledWith(
-      { connection, prefix, within: [part], confirmed },
+      { connection, prefix, within: [part], keepsValues: true, confirmed },
       anySender,
     );
   });

@@ -28,6 +28,7 @@ import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { honestStatus, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { launcher } from '../../support/launcher';
 import { until } from '../../support/until';
+import { changesOf } from '../../support/keys/writer';
 
 const open = new Set<EtcdClient>();
 
@@ -311,7 +312,7 @@ describe('a client of five nodes, one of them dead and one hung', () => {
         clusterId: client.lineage.clusterId.toString(16),
         edits: [{ name: 'a', value: '1', modRevision: '0' }],
       },
-      { client, commands: { record: () => undefined }, lease: 0n, launcher },
+      { client, changes: changesOf(() => client), commands: { record: () => undefined }, lease: 0n, launcher },
     );
     // Longer than its deadline, and than a read would wait.
     await new Promise((resolve) => setTimeout(resolve, 5500));

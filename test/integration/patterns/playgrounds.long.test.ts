@@ -12,6 +12,7 @@ import { allNodes } from '../../support/local-clusters';
 import { freePorts } from '../../support/ports';
 import { until } from '../../support/until';
 import { inTurn } from '../drills/built-in';
+import { changesOf } from '../../support/keys/writer';
 
 // Each playground goes through a crashed, a paused and a cut-off client, and the loss of etcd's leader.
 vi.setConfig({ testTimeout: 180_000 });
@@ -73,6 +74,7 @@ it.each(inTurn(1))(
           return (
             await changeConfig(change, {
               client: etcd,
+              changes: changesOf(() => etcd),
               commands: { record: () => undefined },
               lease: 0n,
               launcher,

@@ -17,6 +17,7 @@ import { enableAuth } from '../../support/etcd/secured';
 import { launcher } from '../../support/launcher';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
+import { changesOf } from '../../support/keys/writer';
 
 describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
   const id = 0x694d8b1d8c332b05n;
@@ -285,7 +286,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
         { name: 'c', value: '', modRevision: '0', lease: id.toString(16) },
         { name: 'd', value: 'of a lease that has ended', modRevision: '0', lease: 'dead' },
       ];
-      const needs = { client, commands: { record: () => undefined }, lease: 0n, launcher };
+      const needs = { client, changes: changesOf(() => client), commands: { record: () => undefined }, lease: 0n, launcher };
       return (
         await changeConfig(
           { connection: { kind: 'remote', id: '' }, prefix: 'app/', clusterId, edits },
@@ -353,7 +354,7 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
       keys.map(({ name, before, lease }) => ({ name, value: before, lease, modRevision })),
     );
     const record = vi.fn();
-    const needs = { client, commands: { record }, lease: 0n, launcher };
+    const needs = { client, changes: changesOf(() => client), commands: { record }, lease: 0n, launcher };
     const rollBack = () =>
       changeConfig({ connection: { kind: 'remote', id: '' }, prefix: 'leased/', clusterId, edits }, needs);
     expect([await rollBack(), await rollBack()]).toMatchObject([{ kind: 'saved' }, { kind: 'conflict' }]);
