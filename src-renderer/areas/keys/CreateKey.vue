@@ -33,7 +33,7 @@ import {
   valueTyped,
 } from './drafts/create-form';
 import { draftWith, inMode, shownOf } from './drafts/drafts';
-import { useLeaseField } from './lease-field';
+import { useLeaseField } from './lease/lease-field';
 import { engine } from '../../rpc/engine';
 import { isOtherCluster } from '../../rpc/failure';
 import { useLiveOf } from '../../rpc/live';

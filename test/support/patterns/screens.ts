@@ -51,7 +51,7 @@ export const patternScreens: readonly Screen[] = [
     await view.reads('Welcome');
   }),
   screen('playground-lock', async (view) => {
-    await view.click('Done');
+    await view.click('Cancel');
     await view.click('Stop the playground');
     await view.start('Distributed lock');
     await view.tab('A pause');

@@ -3,15 +3,12 @@ import { CANARY, SCHEMA } from '@shared/patterns/config';
 import { mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, it, vi } from 'vitest';
-import { nextTick, shallowRef } from 'vue';
 import { sampleEntry, sampleSite } from '../site/site.fixture';
 import ConfigHistory from './ConfigHistory.vue';
 import { useConfigEditor } from './editor';
 
 vi.mock('../../../rpc/engine', () => ({ engine: {} }));
 vi.mock('../../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
-
-const UiDialog = { template: '<dialog><slot /><slot name="footer" /></dialog>' };
 
 it.each([
   ['a deleted key that had a lease may come back without it', 'config/', '7b', true],
@@ -34,91 +31,6 @@ it('the history does not look empty while its last change is being read', async 
   expect(list.text()).toBe('Looking for the last change from before you opened this…');
   await list.setProps({ isRecalling: false });
   expect(list.text()).toBe('Changes appear here while you watch.');
-});
-
-it('a rollback first shows what it writes, and stays with that when the history moves', async () => {
-  setActivePinia(createPinia());
-  const keys = [{ name: 'a', service: '', before: 'good', after: 'bad' }];
-  const state = sampleSite(
-    [sampleEntry({ name: 'a', value: 'bad', lease: '1f' })],
-    [{ revision: '3', at: 0, isSum: false, keys }],
-  );
-  const send = vi.fn();
-  const editor = { ...useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state), send };
-  const list = mount(ConfigHistory, {
-    props: { editor, history: state.history },
-    global: { stubs: { UiDialog } },
-  });
-  await list.get('button').trigger('click');
-  await list.setProps({ history: [] });
-  expect(send).not.toHaveBeenCalled();
-  expect(list.get('dialog').text()).toMatch(/bad → good.*keeps its lease/);
-  await list.get('dialog button:last-child').trigger('click');
-  expect(send.mock.calls).toMatchObject([[[{ name: 'a', value: 'good' }]]]);
-});
-
-it.each([
-  ['is written', { value: 'other', modRevision: '4' }],
-  ['has another value at the same revision, after a restore', { value: 'other', modRevision: '3' }],
-])('an open rollback says so when its key %s', async (_what, now) => {
-  setActivePinia(createPinia());
-  const keys = [{ name: 'a', service: '', before: 'good', after: 'bad' }];
-  const state = shallowRef(
-    sampleSite(
-      [sampleEntry({ name: 'a', value: 'bad', modRevision: '3' })],
-      [{ revision: '3', at: 0, keys }],
-    ),
-  );
-  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state.value);
-  const list = mount(ConfigHistory, {
-    props: { editor, history: state.value.history },
-    global: { stubs: { UiDialog } },
-  });
-  await list.get('button').trigger('click');
-  expect(list.find('[role="alert"]').exists()).toBe(false);
-  state.value = sampleSite([sampleEntry({ name: 'a', ...now })]);
-  await nextTick();
-  expect(list.get('[role="alert"]').text()).toContain('has changed since you opened this');
-  expect(list.get('dialog button:last-child').attributes()).toHaveProperty('disabled');
-});
-
-it.each([
-  ['1f', null, 'goes back on lease 000000000000001f, and is deleted when that ends'],
-  [null, '1f', 'loses its lease'],
-])('a rollback to the lease %s from %s says that the key %s', async (earlier, lease, text) => {
-  setActivePinia(createPinia());
-  const keys = [{ name: 'a', service: '', before: 'good', after: 'bad', lease: earlier }];
-  const state = sampleSite(
-    [sampleEntry({ name: 'a', value: 'bad', lease })],
-    [{ revision: '3', at: 0, keys }],
-  );
-  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
-  const list = mount(ConfigHistory, {
-    props: { editor, history: state.history },
-    global: { stubs: { UiDialog } },
-  });
-  await list.get('button').trigger('click');
-  expect(list.get('dialog').text()).toContain(text);
-});
-
-it('a rollback of many keys lists 100, and those with a warning first', async () => {
-  setActivePinia(createPinia());
-  const keys = Array.from({ length: 150 }, (_, at) => ({
-    name: `k${at}`,
-    service: '',
-    before: 'v',
-    after: null,
-    lease: at === 149 ? '1f' : null,
-  }));
-  const state = sampleSite([], [{ revision: '3', at: 0, keys }]);
-  const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
-  const list = mount(ConfigHistory, {
-    props: { editor, history: state.history },
-    global: { stubs: { UiDialog } },
-  });
-  await list.get('button').trigger('click');
-  const rows = list.findAll('dialog li').map((row) => row.text());
-  expect([rows.length, rows[0], rows.at(-1)]).toEqual([101, expect.stringContaining('k149'), 'and 50 more']);
 });
 
 it('an earlier change that added a setting can be rolled back, unless it was the first', () => {

@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
-import { computed, reactive, shallowReactive, shallowRef, watch } from 'vue';
+import { computed, markRaw, reactive, shallowReactive, shallowRef, watch } from 'vue';
 import { announceChange } from '../../../changes/undo';
 import { useConnection } from '../../../connection/current';
 import { useOrphanedEdits } from '../../../connection/orphaned-edits';
@@ -163,7 +163,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   }
 
   return reactive({
-    connection: connection,
+    connection: markRaw({ ...connection }),
     prefix,
     entries,
     drafts,
