@@ -201,7 +201,6 @@ export class Jobs implements Disposable {
 /** The jobs that leave a part of their changes in a cluster when they are cancelled. */
 const LEAVES_CHANGES: Readonly<Partial<Record<JobKind, true>>> = {
   applyChange: true,
-  duplicateFolder: true,
   removePrefix: true,
   revokeLeases: true,
 };

@@ -1,7 +1,7 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ENDED_JOBS } from '@shared/contract/jobs';
+import { ENDED_JOBS, incompleteCopies } from '@shared/contract/jobs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Failure } from '../base/failure';
 import { silentLog } from '../base/log';
@@ -15,6 +15,8 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 const open = () => new Jobs({ log: silentLog, unfinished: new UnfinishedJobs(folder, silentLog) });
+
+const COPY = { change: 'c1', action: 'copy', subject: '/b/', total: 1, from: '/a/', to: '/b/' } as const;
 
 const untilEnded = (signal: AbortSignal) =>
   new Promise<never>((_, reject) => signal.addEventListener('abort', () => reject(new Error('ended'))));
@@ -108,8 +110,8 @@ it('a failed copy outlasts later jobs and restarts, until it is dismissed', asyn
   const jobs = open();
   const permitted = [{ key: Uint8Array.of(1), rangeEnd: Uint8Array.of(2), access: 'read' as const }];
   const { id } = jobs.run({
-    kind: 'duplicateFolder',
-    about: { prefix: '/a/', target: '/b/' },
+    kind: 'applyChange',
+    about: COPY,
     connection: null,
     work: () =>
       Promise.reject(
@@ -135,16 +137,37 @@ it('a failed copy outlasts later jobs and restarts, until it is dismissed', asyn
 
 it('a copy that was cut short does not come back when its repeat is dismissed', async () => {
   const copy = {
-    kind: 'duplicateFolder',
-    about: { prefix: '/a/', target: '/b/' },
+    kind: 'applyChange',
+    about: COPY,
     connection: null,
   } as const;
   const first = open();
   first.run({ ...copy, work: ({ signal }) => untilEnded(signal) });
   await first.dispose();
   const jobs = open();
-  const { id, ended } = jobs.run({ ...copy, work: () => Promise.resolve({ copied: 1, count: 0 }) });
+  const { id, ended } = jobs.run({ ...copy, work: () => Promise.resolve({ written: 1, count: 0 }) });
   await ended;
   jobs.dismiss(id);
   expect([...jobs.state.value.jobs, ...open().state.value.jobs]).toEqual([]);
+});
+
+it('the jobs of the first format open, and its copies are still known to be incomplete', async () => {
+  const at = '2026-11-27T12:00:00.000Z';
+  const running = { connection: null, startedAt: at, progress: null, step: null, status: { state: 'running', cancelling: false } };
+  const copy = (id: string, about: object) => ({ ...running, id, kind: 'duplicateFolder', about: { prefix: `/${id}/`, target: '/b/', ...about } });
+  const done = (result: object) => ({ state: 'done', endedAt: at, result: { copied: 3, count: 1, ...result } });
+  const jobs = [
+    { ...running, id: 'removal', kind: 'removePrefix', about: { prefix: '/a/' } },
+    { ...copy('killed', {}), step: { code: 'reading', data: { revision: '7' }, at } },
+    { ...copy('different', {}), status: done({ different: '/b/1' }) },
+    { ...copy('permitted', { only: 'permitted' }), status: done({}) },
+  ];
+  await writeFile(join(folder, 'jobs.json'), JSON.stringify({ version: 1, jobs }));
+  const opened = open().state.value.jobs;
+  expect(opened.map(({ id }) => id)).toEqual(jobs.map(({ id }) => id));
+  expect(incompleteCopies(opened)).toMatchObject([
+    { about: { from: '/killed/', to: '/b/' }, status: { state: 'failed' } },
+    { status: { result: { written: 3, first: '/b/1' } } },
+    { about: { only: 'permitted' } },
+  ]);
 });

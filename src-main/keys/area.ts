@@ -125,9 +125,6 @@ function contentsRouter(os: Implementer['keys']['contents'], contents: Contents)
     samples: os.samples.handler(async () => (await import('./sample/field')).fieldKeys),
     peekLeased: os.peekLeased.handler(({ input, signal }) => contents.peekLeased(input, signal)),
     countLeased: os.countLeased.handler(({ input, signal }) => contents.countLeased(input, signal)),
-    duplicate: os.duplicate.handler(({ input }) => ({
-      job: contents.duplicate(input.from, input.to, input.within),
-    })),
   };
 }
 

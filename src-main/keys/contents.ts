@@ -1,17 +1,13 @@
-import { prefixEnd, startsWith, toText } from '@shared/bytes';
+import { prefixEnd } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type PreviewsRequest, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
-import { type Counted, type KeyFolder, MAX_PATH, MAX_UNDONE_FOLDER } from '@shared/contract/keys';
-import { truncated } from '../base/bytes/truncate';
+import { type Counted, type KeyFolder, MAX_UNDONE_FOLDER } from '@shared/contract/keys';
 import type { Connections } from '../connections/connections';
-import { namingPermitted } from '../etcd/calls/grants';
 import { scan } from '../etcd/calls/scan';
 import { readSmallRange } from '../etcd/calls/small-range';
 import type { KeyValue } from '../etcd/gen/mvcc_pb';
 import { within } from '../etcd/ranges';
-import type { Jobs } from '../jobs/jobs';
 import { type Decoding, eachCell } from './contents/cells';
-import { duplicate } from './contents/duplicate';
 import { valuePreviews } from './contents/value-previews';
 import { SortedFolder } from './contents/sorted-folder';
 import { storeKind } from './contents/store-kind';
@@ -22,7 +18,6 @@ import type { FolderChildren } from './tree/folder-children';
 
 export interface ContentsNeeds {
   readonly connections: Pick<Connections, 'client' | 'spec'>;
-  readonly jobs: Pick<Jobs, 'run'>;
   readonly values: Decoding['values'];
 }
 
@@ -82,53 +77,6 @@ export class Contents {
       if (bytes > MAX_UNDONE_FOLDER.bytes) return false;
     }
     return true;
-  }
-
-  /** Starts the job and returns its ID. */
-  duplicate(from: KeyPlace, to: KeyPlace, parts?: KeyFolder['within']): string {
-    const { connections, jobs } = this.#needs;
-    const [source, target] = [connections.client(from.connection), connections.client(to.connection)];
-    const isInside = source === target && startsWith(to.path, from.path);
-    return jobs.run({
-      kind: 'duplicateFolder',
-      about: {
-        prefix: toText(some(from.path)),
-        target: toText(some(to.path)),
-        ...(parts && { only: 'permitted' as const }),
-      },
-      connection: to.connection,
-      source: from.connection,
-      work: async ({ signal, step, progress }) => {
-        step('copying', {});
-        progress({ done: 0, total: null, unit: 'keys' });
-        await source.held.holdJob('duplicateFolder', signal);
-        const countOf = (prefix: Uint8Array, at = 0n) =>
-          namingPermitted(source, { key: prefix, rangeEnd: prefixEnd(prefix) }, () =>
-            countPrefix(source, { prefix, within: parts }, { signal, at }),
-          );
-        const all = await countOf(from.path);
-        step('reading', { revision: all.revision });
-        const total = all.count - (isInside ? (await countOf(to.path, BigInt(all.revision))).count : 0);
-        // The revision is fixed by now, so an outage of the target does not change what is copied.
-        if (target !== source) await target.held.holdJob('duplicateFolder', signal);
-        const { copied, skipped, different } = await duplicate(
-          this.#pagesOf(from, all, signal, parts),
-          target,
-          {
-            from: from.path,
-            to: to.path,
-            isInside,
-            signal,
-            progress: (done) => progress({ done, total, unit: 'keys' }),
-          },
-        );
-        return {
-          copied,
-          count: skipped,
-          ...(different && { different: truncated(toText(different.subarray(0, MAX_PATH))) }),
-        };
-      },
-    }).id;
   }
 
   /** The children of a folder in the order of a column, until the result is disposed of. */

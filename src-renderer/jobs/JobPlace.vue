@@ -2,21 +2,20 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Job } from '@shared/contract/jobs';
 import { computed } from 'vue';
-import { isSameConnection } from '../connection/choice';
-import { useConnection } from '../connection/current';
+import { connectionName } from '../connection/connection-name';
 import { t } from '../i18n/text';
 import { withMarks } from '../values/key-text';
+import { whereText } from './change-words';
 
 /** The connection that a job works on, and where a copy comes from. */
 const { job, connection } = defineProps<{ job: Job; connection: ConnectionRef }>();
-const all = useConnection();
-const nameOf = (wanted: ConnectionRef) => all.find(wanted)?.name ?? t('jobs.place.deleted');
 const text = computed(() => {
-  const name = nameOf(connection);
-  if (job.kind !== 'duplicateFolder') return t('jobs.place.in', { name });
+  const name = connectionName(connection);
+  if (job.kind !== 'applyChange') return t('jobs.place.in', { name });
   const { source = connection, about } = job;
-  const named = { name, source: nameOf(source), prefix: withMarks(about.prefix) };
-  return t(isSameConnection(source, connection) ? 'jobs.place.within' : 'jobs.place.between', named);
+  if (about.from === undefined) return whereText(about, name);
+  const named = { from: withMarks(about.from), to: withMarks(about.to ?? ''), source: connectionName(source) };
+  return t('jobs.place.between', { ...named, name });
 });
 </script>
 

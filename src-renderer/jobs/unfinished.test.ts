@@ -6,8 +6,8 @@ import { titleOf } from './words';
 const local = (cluster: string) => ({ kind: 'local', cluster }) as const;
 const copy: Job = {
   id: 'j1',
-  kind: 'duplicateFolder',
-  about: { prefix: '/old/', target: '/new/' },
+  kind: 'applyChange',
+  about: { change: 'c1', action: 'copy', subject: '/new/', total: 2, from: '/old/', to: '/new/' },
   source: local('from'),
   connection: local('to'),
   startedAt: '2026-11-27T12:00:00.000Z',
@@ -36,12 +36,12 @@ it.each([
 );
 
 it.each([
-  ['that skipped only equal values is complete', {}, {}, null],
+  ['that wrote all of its keys is complete', {}, {}, null],
   [
-    'that skipped another value is not complete',
+    'that left a changed key alone is not complete',
     {},
-    { different: '/new/a' },
-    'It has a different value: /new/a',
+    { count: 1, first: '/new/a' },
+    '/new/a had changed',
   ],
   [
     'of the permitted ranges is not complete',
@@ -53,7 +53,7 @@ it.each([
   const done: Job = {
     ...copy,
     about: { ...copy.about, ...about },
-    status: { state: 'done', endedAt: copy.startedAt, result: { copied: 1, count: 1, ...result } },
+    status: { state: 'done', endedAt: copy.startedAt, result: { written: 1, count: 0, ...result } },
   };
   expect(incompleteCopiesOf('/old/', [done]).map(titleOf)).toEqual(
     says ? [expect.stringContaining(says)] : [],

@@ -13,11 +13,11 @@ export function runningOn(keys: Keys, jobs: readonly Job[]): readonly Job[] {
 
 /** The `incompleteCopies` of these keys. */
 export function incompleteCopiesOf(keys: Keys, jobs: readonly Job[]): readonly Job[] {
-  return incompleteCopies(jobs).filter(({ about, source = null }) => overlaps(keys, [source, about.prefix]));
+  return incompleteCopies(jobs).filter(({ about, source = null }) => overlaps(keys, [source, about.from ?? null]));
 }
 
 function keysOf({ kind, about, connection, source }: Job): readonly (ManyKeys | null)[] {
-  if (kind === 'duplicateFolder') return [connection, source ?? null, about.prefix, about.target];
+  if (kind === 'applyChange') return [connection, source ?? null, about.from ?? null, about.to ?? about.subject];
   if (kind === 'removePrefix') return [connection, about.prefix];
   return kind === 'revokeLeases' ? [connection] : [];
 }

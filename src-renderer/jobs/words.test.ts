@@ -1,4 +1,3 @@
-import type { FailureValue } from '@shared/contract/base/failures';
 import { type Job, jobKinds, type JobProgress, type JobStatus, type JobTrouble } from '@shared/contract/jobs';
 import { describe, expect, it, test } from 'vitest';
 import en from '../i18n/en/jobs';
@@ -112,26 +111,4 @@ describe('progress in words', () => {
   ])('has the share of %s', (_case, progress, share) => {
     expect(shareOf(progress)).toBe(share);
   });
-});
-
-it('a copy that has certainly written nothing says so', () => {
-  const endedAt = '2026-11-27T12:00:01.000Z';
-  const title = (status: Extract<Job['status'], { state: 'failed' | 'cancelled' }>) =>
-    titleOf({
-      id: 'j1',
-      kind: 'duplicateFolder',
-      about: { prefix: 'a/', target: 'b/' },
-      connection: null,
-      startedAt: endedAt,
-      progress: { done: 0, total: null, unit: 'keys', rate: null, leftMs: null },
-      step: null,
-      status,
-    });
-  const failed = (failure: FailureValue) =>
-    title({ state: 'failed', endedAt, trouble: { kind: 'failure', failure } });
-  expect(title({ state: 'cancelled', endedAt })).toBe('Copying to b/ was cancelled. Nothing was copied.');
-  expect(failed({ code: 'NO_LEADER', data: { endpoint: 'x' } })).toContain('Nothing was copied');
-  const data = { endpoint: 'x', action: 'Txn', because: [] };
-  expect(failed({ code: 'OUTCOME_UNKNOWN', data })).not.toContain('Nothing was copied');
-  expect(failed({ code: 'FAILED_EARLIER', data: {} })).not.toContain('Nothing was copied');
 });

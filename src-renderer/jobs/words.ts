@@ -1,4 +1,4 @@
-import { isCutShort, type Job, type JobProgress, type JobStep, type JobTrouble } from '@shared/contract/jobs';
+import { isCutShort, type Job, type JobOf, type JobProgress, type JobStep, type JobTrouble } from '@shared/contract/jobs';
 import { inTurn } from '../i18n/list';
 import { t, type TextKey } from '../i18n/text';
 import { withMarks } from '../values/key-text';
@@ -7,7 +7,7 @@ import { changeTitle } from './change-words';
 
 /** What a job is doing, or how it ended and how far it had come, in a few words. A result's `count` chooses the plural form. */
 export function titleOf(job: Job): string {
-  if (job.kind === 'applyChange') return changeTitle(job);
+  if (job.kind === 'applyChange') return inTurn([changeTitle(job), ...leftOutBy(job)]);
   const { kind, about, status, progress } = job;
   const result: TextData = status.state === 'done' ? status.result : {};
   const named = written({
@@ -18,31 +18,15 @@ export function titleOf(job: Job): string {
   });
   const count = result['count'];
   const ending = isCutShort(status) ? 'cutShort' : status.state;
-  if ((ending === 'failed' || ending === 'cancelled') && hasCopiedNothing(job))
-    return t(`jobs.nothingCopied.${ending}`, named);
   const title = t(`jobs.kind.${kind}.${ending}`, named, typeof count === 'number' ? count : undefined);
   const reached = ending === 'cutShort' && progress?.done ? [t('jobs.reached', named)] : [];
-  return inTurn([title, ...reached, ...leftBehindBy(job)]);
+  return inTurn([title, ...reached]);
 }
 
-/** A write without an answer may have copied keys that the progress does not count. After a restart, any failure may have been one. */
-function hasCopiedNothing({ kind, progress, status }: Job): boolean {
-  if (kind !== 'duplicateFolder' || progress?.done !== 0) return false;
-  if (status.state !== 'failed') return true;
-  return (
-    status.trouble.kind === 'failure' &&
-    !['OUTCOME_UNKNOWN', 'FAILED_EARLIER'].includes(status.trouble.failure.code)
-  );
-}
-
-/** What a finished copy did not bring to its target. */
-function leftBehindBy({ kind, about, status }: Job): string[] {
-  if (kind !== 'duplicateFolder' || status.state !== 'done') return [];
-  const { different, count } = status.result;
-  return [
-    ...(different === undefined ? [] : [t('jobs.differentValue', { key: withMarks(different) }, count)]),
-    ...(about.only ? [t('jobs.copiedPermitted', { prefix: withMarks(about.prefix) })] : []),
-  ];
+/** What a finished copy could not read. */
+function leftOutBy({ about, status }: JobOf<'applyChange'>): string[] {
+  const isPartial = about.action === 'copy' && about.only && status.state === 'done';
+  return isPartial ? [t('jobs.copiedPermitted', { prefix: withMarks(about.from ?? '') })] : [];
 }
 
 /** The prefix, and whether the job is limited to a part of it. */

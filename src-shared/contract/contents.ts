@@ -2,7 +2,6 @@ import * as v from 'valibot';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
-import { folderParts } from './base/key-range';
 import { count, decimal } from './base/numbers';
 import { procedure } from './base/procedures';
 import { valuePreview } from './values';
@@ -74,23 +73,6 @@ export type SortColumn = v.InferOutput<typeof sortColumn>;
 export const sorting = v.object({ read: count, isSorted: v.boolean(), failure: v.nullable(failureValue) });
 export type Sorting = v.InferOutput<typeof sorting>;
 
-/** See `jobs.ts`. */
-export const contentsJobs = {
-  /**
-   * Prefixes and keys are escaped, as shown. `count` is how many keys existed at the target, and were left as they are. `different` is
-   * the first of them with another value than its original.
-   */
-  duplicateFolder: {
-    about: v.object({
-      prefix: v.string(),
-      target: v.string(),
-      only: v.exactOptional(v.literal('permitted')),
-    }),
-    steps: { copying: v.object({}), reading: v.object({ revision: v.string() }) },
-    result: v.object({ copied: count, count, different: v.exactOptional(v.string()) }),
-  },
-} as const;
-
 /** Procedures that read the values of many keys. None is recorded in the etcdctl log. */
 export const contents = {
   /**
@@ -106,14 +88,6 @@ export const contents = {
   countLeased: procedure.input(keyPlace).output(count),
   /** The same for a count that the user did not ask for: null as soon as the folder is beyond `MAX_PEEKED`. */
   peekLeased: procedure.input(keyPlace).output(v.nullable(count)),
-  /**
-   * Starts the job that copies all keys with one prefix, as they are now, to another prefix. It overwrites no key, and
-   * the copies have no lease. A new prefix inside the folder, on the same connection, is itself left out. KEY_EMPTY.
-   * With `within` it copies only those ranges; a job that may not read the whole folder fails with the permitted ones.
-   */
-  duplicate: procedure
-    .input(v.object({ from: keyPlace, to: keyPlace, within: folderParts }))
-    .output(v.object({ job: v.string() })),
 };
 
 /** The largest folder whose leased keys are counted automatically. */

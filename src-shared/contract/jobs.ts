@@ -4,7 +4,6 @@ import { connectionRef } from './base/connection-ref';
 import { failureValue, type FailureValue } from './base/failures';
 import { changesJobs } from './changes';
 import { sourcesJobs } from './sources';
-import { contentsJobs } from './contents';
 import { keysJobs } from './keys';
 import { leasesJobs } from './leases';
 import { searchJobs } from './search';
@@ -24,7 +23,6 @@ interface KindOfJob {
 export const jobKinds = {
   ...toolchainJobs,
   ...keysJobs,
-  ...contentsJobs,
   ...changesJobs,
   ...sourcesJobs,
   ...leasesJobs,
@@ -175,15 +173,16 @@ export const jobs = {
 
 /** Identifies a job's work. A copy and its retries have the same text; every other job has a unique one. */
 export function workOf({ id, kind, about, source, connection }: Job): string {
-  return kind === 'duplicateFolder' ? JSON.stringify([about.prefix, about.target, source, connection]) : id;
+  const isCopy = kind === 'applyChange' && about.action === 'copy';
+  return isCopy ? JSON.stringify([about.from, about.to, source, connection]) : id;
 }
 
 /** The copies that have ended without all of their keys at the target, and that nobody has started again. */
-export function incompleteCopies(all: readonly Job[]): Extract<Job, { kind: 'duplicateFolder' }>[] {
-  const copies = all.filter((each) => each.kind === 'duplicateFolder');
+export function incompleteCopies(all: readonly Job[]): JobOf<'applyChange'>[] {
+  const copies = all.filter((each) => each.kind === 'applyChange').filter(({ about }) => about.action === 'copy');
   const latest = new Map(copies.map((each) => [workOf(each), each]));
   return [...latest.values()].filter(({ about, status }) =>
-    status.state === 'done' ? 'only' in about || 'different' in status.result : status.state !== 'running',
+    status.state === 'done' ? 'only' in about || status.result.count > 0 : status.state !== 'running',
   );
 }
 

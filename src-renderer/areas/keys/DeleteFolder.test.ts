@@ -236,10 +236,10 @@ describe('the deletion of a folder', () => {
   it('warns while a copy of the folder has not finished', async () => {
     const { wrapper } = await show(42);
     const endedAt = '2026-11-27T12:01:00.000Z';
-    const copy = (status: JobOf<'duplicateFolder'>['status'], from = '/app/a/'): Job => ({
+    const copy = (status: JobOf<'applyChange'>['status'], from = '/app/a/'): Job => ({
       ...jobOf({}),
-      kind: 'duplicateFolder',
-      about: { prefix: from, target: '/new/' },
+      kind: 'applyChange',
+      about: { change: 'c1', action: 'copy', subject: '/new/', total: 1, from, to: '/new/' },
       step: null,
       status,
     });
@@ -252,7 +252,7 @@ describe('the deletion of a folder', () => {
     expect(await warning(copy({ state: 'running', cancelling: false }, '/other/'))).toBeNull();
     expect(await warning(cancelled)).toBe('A copy is not complete');
     expect(
-      await warning(cancelled, copy({ state: 'done', endedAt, result: { copied: 1, count: 0 } })),
+      await warning(cancelled, copy({ state: 'done', endedAt, result: { written: 1, count: 0 } })),
     ).toBeNull();
   });
 

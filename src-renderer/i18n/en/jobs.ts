@@ -33,12 +33,7 @@ export default {
   notKnown: 'This window is disconnected, so the job may have ended.',
   onlyPermitted: '{prefix} (in the permitted ranges only)',
   copiedPermitted: 'Only the permitted ranges of {prefix} were copied.',
-  nothingCopied: {
-    failed: 'Nothing was copied to {target}. Fix the cause, then duplicate the folder again.',
-    cancelled: 'Copying to {target} was cancelled. Nothing was copied.',
-  },
   reached: 'At least {progress} had been done by then.',
-  differentValue: 'It has a different value: {key}. | At least one has a different value: {key}.',
   /** A change of keys, by its kind. */
   change: {
     doing: {
@@ -75,8 +70,7 @@ export default {
     key: '{keys} in {name}',
     keys: '{keys}… in {name}',
     in: 'In {name}',
-    within: 'From {prefix} in {name}',
-    between: 'From {prefix} in {source} to {name}',
+    between: 'From {from} in {source} to {to} in {name}',
     deleted: 'a deleted connection',
   },
   /** For each kind of job: its title in each state, and its steps. */
@@ -116,18 +110,6 @@ export default {
       cancelled: 'The installation of the system’s etcd package was cancelled',
       cutShort: 'The installation of the system’s etcd package was cut short',
       step: { installing: 'Installing' },
-    },
-    duplicateFolder: {
-      running: 'Copying {prefix} to {target}',
-      done: 'Keys copied to {target}: {copied}. | Keys copied to {target}: {copied}. One more existed there, and was not overwritten. | Keys copied to {target}: {copied}. {count} more existed there, and were not overwritten.',
-      failed:
-        'Copying to {target} stopped after at least {progress}. Fix the cause, then duplicate the folder again to add the rest.',
-      cancelled: 'Copying to {target} was cancelled after {progress}. The copies so far stay.',
-      cutShort: 'Copying to {target} was cut short. Duplicate the folder again to add the rest.',
-      step: {
-        copying: 'Copying the keys as they were at the start',
-        reading: 'Reading the keys at revision {revision}',
-      },
     },
     searchValues: {
       running: 'Searching values',

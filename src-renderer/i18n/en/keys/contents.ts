@@ -67,13 +67,7 @@ export default {
     action: 'Duplicate folder…',
     command: 'Duplicate the open folder…',
     title: 'Duplicate folder',
-    text: 'Copies every key that starts with this prefix. Keys that exist are never overwritten, and the copies have no lease.',
     prefix: 'New prefix',
-    example: '{from}a becomes {to}a',
-    inside: '{from}a becomes {to}a. Keys that already start with {to} are not copied.',
-    submit: 'Duplicate',
-    again: 'Back',
-    background: 'Closing does not stop the copying: the status bar shows it.',
   },
   copyTo: {
     action: 'Copy value to key…',
