@@ -91,8 +91,8 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
     put: os.put.handler(({ input: { connection, ...action }, signal }) =>
       keys.put(connection, action, signal),
     ),
-    remove: os.remove.handler(({ input: { connection, key, guard }, signal }) =>
-      keys.remove(connection, key, guard, signal),
+    remove: os.remove.handler(({ input: { connection, ...action }, signal }) =>
+      keys.remove(connection, action, signal),
     ),
     readSubtree: os.readSubtree.handler(async ({ input, signal }) => {
       const all = await keys.readSubtree(input.connection, input.prefix, signal);

@@ -1,7 +1,6 @@
 import { prefixEnd, toText } from '@shared/bytes';
 import type {
   Counted,
-  Guard,
   KeyFolder,
   KeyRange,
   KeyAsRead,
@@ -57,6 +56,11 @@ const LINGER_MS = 60_000;
 interface WantedKey {
   readonly key: Uint8Array;
   readonly revision: string | null;
+}
+
+/** A write that belongs to an earlier change. */
+interface Part {
+  readonly partOf?: string | undefined;
 }
 
 /** A folder to delete. See `folderWriter` for `keepsValues`. */
@@ -128,25 +132,24 @@ export class Keys implements Disposable {
   }
 
   /** `unsent` takes the write back while it was not sent; so does that of `remove` and `removePrefix`. */
-  put(connection: ConnectionRef, action: PutAction, unsent?: AbortSignal): Promise<PutResult> {
+  put(connection: ConnectionRef, action: PutAction & Part, unsent?: AbortSignal): Promise<PutResult> {
     return this.#do(
       connection,
       { command: putCommand(action), on: one(action.key) },
-      () => edits.put(this.#writer(connection, kindOf(action)), action, { unsent }),
+      () => edits.put(this.#writer(connection, kindOf(action), action.partOf), action, { unsent }),
       isNoConflict,
     );
   }
 
   remove(
     connection: ConnectionRef,
-    key: Uint8Array,
-    guard: Guard,
+    { key, guard, partOf }: Pick<PutAction, 'key' | 'guard'> & Part,
     unsent?: AbortSignal,
   ): Promise<RemoveResult> {
     return this.#do(
       connection,
       { command: removeCommand(key, guard), on: one(key) },
-      () => edits.remove(this.#writer(connection, 'delete'), key, guard, { unsent }),
+      () => edits.remove(this.#writer(connection, 'delete', partOf), key, guard, { unsent }),
       isNoConflict,
     );
   }
@@ -226,11 +229,11 @@ export class Keys implements Disposable {
     return this.#keyspaces.dispose();
   }
 
-  #writer(connection: ConnectionRef, kind: ChangeKind): KeyWriter {
+  #writer(connection: ConnectionRef, kind: ChangeKind, partOf?: string): KeyWriter {
     const { client, changes } = this.#options;
     return {
       client: client(connection),
-      commit: (transaction, options) => changes.commit(connection, kind, transaction, options),
+      commit: (transaction, options) => changes.commit(connection, kind, transaction, { ...options, partOf }),
     };
   }
 

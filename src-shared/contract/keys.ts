@@ -190,6 +190,9 @@ export type LeaseChoice = v.InferOutput<typeof leaseChoice>;
 /** The write's ID in the journal of changes; absent when it cannot be undone. */
 const change = v.exactOptional(v.string());
 
+/** The `change` of an earlier write, with which this one is listed and undone. */
+const partOf = v.optional(v.string());
+
 /** The guard did not hold; nothing was written. `current` is the key as it is now, null when it does not exist. */
 const conflict = v.object({ kind: v.literal('conflict'), current: v.nullable(keyValue) });
 
@@ -395,9 +398,9 @@ export const keys = {
    * Writes one key, in one transaction with its guard. REQUEST_TOO_LARGE, LEASE_NOT_FOUND, NO_SPACE,
    * PERMISSION_DENIED.
    */
-  put: procedure.input(v.object({ ...ofKey, value: bytes, lease: leaseChoice, guard })).output(putResult),
+  put: procedure.input(v.object({ ...ofKey, value: bytes, lease: leaseChoice, guard, partOf })).output(putResult),
   /** Deletes one key, in one transaction with its guard. */
-  remove: procedure.input(v.object({ ...ofKey, guard })).output(removeResult),
+  remove: procedure.input(v.object({ ...ofKey, guard, partOf })).output(removeResult),
   /** Counts the keys of a folder, in the cluster. KEY_EMPTY for an empty prefix. */
   countPrefix: procedure.input(v.object({ connection: connectionRef, ...keyFolder.entries })).output(counted),
   /** Whether a folder is within `MAX_UNDONE_FOLDER`. Reads its values up to that size, and none if it has too many keys. */

@@ -1,4 +1,3 @@
-import history from './jobs-of-history';
 import sources from './jobs-of-sources';
 
 /** Work that takes a while and can be cancelled. */
@@ -75,7 +74,6 @@ export default {
   },
   /** For each kind of job: its title in each state, and its steps. */
   kind: {
-    ...history,
     ...sources,
     applyChange: {
       running: '{doing}',

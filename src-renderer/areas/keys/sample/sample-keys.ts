@@ -3,6 +3,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
 import * as v from 'valibot';
 import { computed, type Ref, shallowReactive, toRef } from 'vue';
+import { announceChange } from '../../../changes/undo';
 import { nameOf } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -109,11 +110,13 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   async function put(samples: readonly Sample[]): Promise<void> {
     const before = there.value;
     await settle(samples);
+    let partOf: string | undefined;
     for (const { key, value, lease: id } of samples) {
       const lease: LeaseChoice = id === null ? { kind: 'none' } : { kind: 'lease', id };
       noteUnanswered(toText(key));
-      const result = await engine.keys.put({ connection, key, value, lease, guard: { kind: 'absent' } });
+      const result = await engine.keys.put({ connection, key, value, lease, guard: { kind: 'absent' }, partOf });
       if (result.kind === 'conflict') continue;
+      partOf = result.change;
       remember([...without(key), { name: toText(key), revision: result.revision }]);
     }
     noteUnanswered(null);
@@ -129,6 +132,7 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
   }
   async function remove(): Promise<void> {
     let kept = 0;
+    let partOf: string | undefined;
     const samples = [...three, ...(await engine.keys.contents.samples())];
     await settle(samples);
     noteUnanswered(null);
@@ -137,12 +141,13 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       if (revision === undefined) continue;
       // The value and the revision still identify it after a restore, when the cluster has another ID.
       const guard = { kind: 'unchanged', modRevision: revision, value } as const;
-      const result = await engine.keys.remove({ connection, key, guard });
-      if (result.kind === 'conflict' && result.current) kept++;
+      const result = await engine.keys.remove({ connection, key, guard, partOf });
+      if (result.kind === 'removed') partOf = result.change;
+      else if (result.current) kept++;
       remember(without(key));
     }
-    if (kept > 0) showToast({ tone: 'info', title: t('keys.sample.kept', { n: formatNumber(kept) }, kept) });
-    else showToast({ tone: 'ok', title: t('keys.sample.removed') });
+    const title = kept > 0 ? t('keys.sample.kept', { n: formatNumber(kept) }, kept) : t('keys.sample.removed');
+    announceChange(partOf ?? null, { title });
   }
   return {
     isThere: computed(() => there.value.length > 0 || isCutShort.value),
