@@ -14,7 +14,7 @@ import { startCluster, type TestCluster } from '../support/etcd/etcd';
 import { until } from '../support/until';
 import { type Client, type Served, transports } from './transports';
 import { contentsNeeds } from '../support/keys/needs';
-import { changesOf } from '../support/keys/writer';
+import { copyOf, openChanges } from '../support/keys/opened-changes';
 
 const connection = { kind: 'local', cluster: 'demo' } as const;
 const text = (string: string) => new TextEncoder().encode(string);
@@ -33,6 +33,7 @@ describe.each(transports)('keys over %s', (_name, serve) => {
   let cluster: TestCluster;
   let etcd: EtcdClient;
   let keys: Keys;
+  let changes: ReturnType<typeof openChanges>;
   let served: Served;
   let one: Client;
   let two: Client;
@@ -46,7 +47,8 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     etcd = new EtcdClient({ endpoints: cluster.endpoints, leaderLost: () => leaderLost, log: silentLog });
     const os = implementer(silentLog);
     const jobs = new Jobs({ log: silentLog });
-    keys = new Keys({ client: () => etcd, changes: changesOf(() => etcd), recorder: commands, jobs, log: silentLog, lingerMs: 0 });
+    changes = openChanges(() => etcd, jobs);
+    keys = new Keys({ client: () => etcd, changes: changes.writer, recorder: commands, jobs, log: silentLog, lingerMs: 0 });
     const needs = contentsNeeds(() => etcd, jobs);
     served = await serve({
       keys: { ...keysRouter(os.keys, keys, needs), search: openSearch(needs, os.keys.search, keys).router },
@@ -59,6 +61,7 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     abort.abort();
     await served.dispose();
     await keys.dispose();
+    await changes.dispose();
     etcd.dispose();
     await cluster.dispose();
   });
@@ -142,7 +145,7 @@ describe.each(transports)('keys over %s', (_name, serve) => {
       kind: 'conflict',
     });
     const changes = [{ key: text('app/a'), value: text('third'), modRevision: guard.modRevision }];
-    expect(await two.keys.writeSubtree({ connection, prefix: text('app/'), changes })).toEqual({
+    expect(await two.keys.writeSubtree({ connection, prefix: text('app/'), changes })).toMatchObject({
       saved: false,
     });
     expect(commands.total).toBe(logged);
@@ -283,19 +286,14 @@ describe.each(transports)('keys over %s', (_name, serve) => {
         return status?.state !== 'running' && status;
       });
     }
-    const copy = (from: string, to: string) =>
-      one.keys.contents.duplicate({
-        from: { connection, path: text(from) },
-        to: { connection, path: text(to) },
-      });
 
     it('are copied only after an earlier save has gone out', async () => {
       const { saved } = await heldSave('original/');
-      const job = await copy('original/', 'copy/');
+      const copied = changes.apply(copyOf('original/', 'copy/', connection));
       await untilJobWaits();
       leaderLost = false;
       await saved;
-      expect(await endOf(job)).toMatchObject({ result: { copied: 2 } });
+      expect(await copied).toMatchObject({ result: { written: 2 } });
     });
 
     it('are deleted only after an earlier save has gone out', async () => {
@@ -308,8 +306,11 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     });
 
     it('stay as they are when the user cancels all waiting changes', async () => {
-      const { saved } = await heldSave('kept/');
-      const job = await copy('kept/', 'never/');
+      await put(one, text('kept/first'), 'old', { kind: 'none' });
+      let saved: Promise<unknown> | undefined;
+      const job = await changes.start(copyOf('kept/', 'never/', connection), async () => {
+        ({ saved } = await heldSave('kept/'));
+      });
       await untilJobWaits();
       etcd.held.cancel();
       leaderLost = false;

@@ -12,14 +12,14 @@ import { EtcdClient } from '../../src-main/etcd/client/client';
 import { plainSecurity } from '../../src-main/etcd/tls/security';
 import { UserTokens } from '../../src-main/etcd/auth/token';
 import { Jobs } from '../../src-main/jobs/jobs';
-import { Contents } from '../../src-main/keys/contents';
 import { Keys } from '../../src-main/keys/keys';
 import { sessionSource } from '../../src-main/watch/session-feed';
 import { Watches } from '../../src-main/watch/watches';
 import { shellLine } from '../../src-main/base/etcdctl/shell-line';
 import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etcd';
-import { contentsNeeds } from '../support/keys/needs';
 import { until } from '../support/until';
+import { kept } from '../support/for-test';
+import { copyOf, openChanges } from '../support/keys/opened-changes';
 import { changesOf } from '../support/keys/writer';
 
 const connection: ConnectionRef = { kind: 'local', cluster: 'test' };
@@ -32,7 +32,6 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
   let cluster: TestCluster;
   let root: EtcdClient;
   let keys: Keys;
-  let contents: Contents;
   let watches: Watches;
   let jobs: Jobs;
   const told: RecordedAction[] = [];
@@ -79,10 +78,6 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
     const client = clientOf(user);
     const recorder = { record: (action: RecordedAction) => void told.push(action) };
     keys = store.add(new Keys({ client: () => client, changes: changesOf(() => client), recorder, jobs, log: silentLog }));
-    contents = new Contents(
-      keys,
-      contentsNeeds(() => client, jobs),
-    );
     watches = store.add(new Watches({ source: () => sessionSource(client, silentLog), recorder }));
   }
   async function refusalOf(action: Promise<unknown>) {
@@ -113,7 +108,7 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
     const one = await refusalOf(keys.get(connection, { key: bytes('dir/c'), revision: null }));
     expect(one.permitted).toEqual([]);
     const guard = { kind: 'none' } as const;
-    const readOnly = await refusalOf(keys.remove(connection, bytes('dir/g1'), guard));
+    const readOnly = await refusalOf(keys.remove(connection, { key: bytes('dir/g1'), guard }));
     expect(readOnly.permitted).toEqual([{ key: bytes('dir/g1'), rangeEnd: bytes(''), access: 'read' }]);
   });
 
@@ -208,19 +203,11 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
     expect(line).toBe('etcdctl watch --prev-kv dir/d dir/e');
   });
 
-  it('is duplicated in the ranges that may be read, which the refusal names', async () => {
-    as('ann');
-    const duplicated = async (within?: KeyRange[]) => {
-      const id = contents.duplicate(
-        { connection, path: prefix },
-        { connection, path: bytes('other/') },
-        within,
-      );
-      await until('the job has ended', () => !jobs.isRunning(id));
-      return jobs.state.value.jobs.find((job) => job.id === id)?.status;
-    };
-    expect(await duplicated()).toMatchObject({ trouble: { failure: { data: { permitted: parts } } } });
-    expect(await duplicated(parts.slice(0, 3))).toMatchObject({ result: { copied: 4 } });
+  it('is duplicated in the ranges that may be read, which its review says', async () => {
+    const client = clientOf('ann');
+    const changes = kept(openChanges(() => client));
+    const status = await changes.apply(copyOf('dir/', 'other/', connection), (plan) => expect(plan.isPartial).toBe(true));
+    expect(status).toMatchObject({ result: { written: 4 } });
     expect((await left()).slice(-4)).toEqual(['other/a1', 'other/a2', 'other/d1', 'other/g1']);
   });
 });

@@ -117,8 +117,11 @@ it('a folder is duplicated by keyboard, around a key that exists', async () => {
   await keyboard.command('Duplicate the open folder…');
   await says(WARNING);
   await keyboard.fill(field('New prefix'), '/copy/\n');
-  await says('Keys copied to /copy/: 3. One more existed there, and was not overwritten.');
-  await keyboard.press('Enter');
+  await keyboard.tabTo(page.getByRole('radio', { name: 'Stop' }));
+  await keyboard.press('ArrowRight');
+  await page.getByRole('button', { name: 'Copy 3 keys to', disabled: false }).waitFor();
+  await keyboard.press('ControlOrMeta+Enter');
+  await says('Copied 3 keys');
   await closed();
   expect(await etcdctl('get', '/copy/config.toml')).toContain('mine');
 });

@@ -103,9 +103,9 @@ it('by mouse, a folder gets a schema and a column, and is duplicated', async () 
   await expect.poll(() => view.rows(2)).toEqual(['Tablet|db-0']);
   await view.click('Duplicate folder…');
   await box('New prefix').fill('twin/');
-  await view.click('Duplicate');
-  await seen(page, /copied to twin\//);
-  await close();
+  await view.click('Review…');
+  await page.getByRole('button', { name: /^Copy \d+ keys? to/ }).click();
+  await seen(page, /^Copied \d+ key/);
 });
 
 it('a search gets its mode, case and filter by keyboard, keeps its hits in a low window, and is saved by mouse', async () => {

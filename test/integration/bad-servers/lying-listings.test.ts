@@ -9,6 +9,7 @@ import { Keyspace } from '../../../src-main/keys/keyspace';
 import { countWhile } from '../../../src-main/keys/tree/outline/sums';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
+import { copyOf } from '../../support/keys/opened-changes';
 import { connection, serveKeys } from '../../support/keys/served-keys';
 import { until } from '../../support/until';
 
@@ -82,9 +83,7 @@ describe('a server without an end of its keys', () => {
     const from = { connection, path: text('k') };
     expect(await contents.peekLeased(from)).toBeNull();
     await expect(contents.countLeased(from)).rejects.toMatchObject(miscounted);
-    const { job } = await contents.duplicate({ from, to: { connection, path: text('copy/') } });
-    await until('the job has ended', () => !served.jobs.isRunning(job));
-    expect(JSON.stringify(served.jobs.state.value.jobs[0]?.status)).toContain(miscounted.code);
+    await expect(served.changes.start(copyOf('k', 'copy/', connection))).rejects.toMatchObject(miscounted);
     expect(server.calls.has('Txn')).toBe(false);
   });
 

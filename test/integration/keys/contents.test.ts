@@ -7,15 +7,14 @@ import { putOperation, range, txn } from '../../../src-main/etcd/calls/kv';
 import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { openCredentials } from '../../../src-main/etcd/client/credentials';
-import { duplicate } from '../../../src-main/keys/contents/duplicate';
 import { storeKind } from '../../../src-main/keys/contents/store-kind';
-import { rangesOf } from '../../../src-main/keys/folder';
-import { scan } from '../../../src-main/etcd/calls/scan';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putField } from '../../support/keys/field';
+import { putAll } from '../../support/etcd/put-all';
+import { until } from '../../support/until';
+import { copyOf } from '../../support/keys/opened-changes';
 import { connection, readOnly, serveKeys } from '../../support/keys/served-keys';
 import { TcpProxy } from '../../support/tcp-proxy';
-import { until } from '../../support/until';
 
 const bytes = (text: string) => Buffer.from(text);
 /** More than one batch of the sort. Each `n` occurs once. */
@@ -65,15 +64,8 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
       await served.keys.contents.valuePreviews({ connection, keys: [{ key: bytes(key), known }], fields })
     )[0];
   }
-  async function copy(from: string, to: string, target: ConnectionRef = connection) {
-    const { job } = await served.keys.contents.duplicate({
-      from: { connection: readOnly, path: bytes(from) },
-      to: { connection: target, path: bytes(to) },
-    });
-    const ended = () =>
-      served.jobs.state.value.jobs.find(({ id, status }) => id === job && status.state !== 'running');
-    return (await until('the job has ended', ended)).status;
-  }
+  const copy = (from: string, to: string, target: ConnectionRef = connection) =>
+    served.changes.apply(copyOf(from, to, readOnly, target));
 
   it('tell a v2 store and a Kubernetes store from others, whatever the keys are called', async () => {
     const kind = () => served.keys.contents.store({ connection });
@@ -170,7 +162,7 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
     for (const prefix of ['/encoded/', '/many/']) {
       const before = await under(prefix);
       expect(await copy(prefix, `${prefix}z/`)).toMatchObject({
-        result: { copied: before.length, count: 0 },
+        result: { written: before.length, count: 0 },
       });
       expect(await under(`${prefix}z/`)).toEqual(before);
     }
@@ -178,22 +170,19 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
 
   it('are not duplicated over a key that exists, nor to a read-only connection', async () => {
     await write(['/mine/config.yaml', 'mine']);
-    expect(await copy('/myapp/', '/mine/', readOnly)).toMatchObject({
-      trouble: { failure: { code: 'READ_ONLY' } },
-    });
-    expect(await copy('/myapp/', '/mine/')).toMatchObject({ result: { copied: 3, count: 1 } });
+    expect(await copy('/myapp/', '/mine/', readOnly)).toMatchObject({ trouble: { failure: { code: 'READ_ONLY' } } });
+    expect(await copy('/myapp/', '/mine/')).toMatchObject({ result: { written: 3 } });
     expect(await under('/mine/')).toContainEqual(['config.yaml', 'mine']);
   });
 
-  it('are duplicated as far as was reported when that is cancelled', async () => {
-    const abort = new AbortController();
-    const [{ signal }, from, to] = [abort, bytes('/many/'), bytes('/part/')];
-    let reported = 0;
-    const progress = (done: number) => (reported = done) > 100 && abort.abort();
-    const pages = scan(served.client, rangesOf({ prefix: from }), { signal });
-    await expect(duplicate(pages, served.client, { from, to, signal, progress })).rejects.toThrow();
-    expect(await under('/part/')).toHaveLength(reported);
-    expect(reported).toBeLessThanOrEqual(200);
+  it('are duplicated as far as was reported when that is cancelled', { tags: ['long'] }, async () => {
+    await putAll(cluster.node('n1').clientUrl, Array.from({ length: 6000 }, (_, at) => [`/whole/${at}`, 'x'] as const));
+    const { job } = await served.changes.start(copyOf('/whole/', '/part/', connection));
+    const reported = () => served.jobs.state.value.jobs.find(({ id }) => id === job)?.progress?.done ?? 0;
+    await until('some keys are written', () => reported() > 0);
+    await served.jobs.cancel(job);
+    await served.changes.endOf({ job });
+    expect(await under('/part/')).toHaveLength(reported());
   });
 
   it('are not duplicated beyond the quota', async () => {

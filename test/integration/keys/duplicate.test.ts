@@ -1,16 +1,17 @@
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
-import { duplicate } from '../../../src-main/keys/contents/duplicate';
+import type { KeyValue } from '../../../src-main/etcd/gen/mvcc_pb';
 import { countPrefix } from '../../../src-main/keys/edits';
 import { rangesOf } from '../../../src-main/keys/folder';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
 import { scan } from '../../../src-main/etcd/calls/scan';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { putAll } from '../../support/etcd/put-all';
+import { kept } from '../../support/for-test';
+import { copyOf, openChanges } from '../../support/keys/opened-changes';
 import { connection, serveKeys } from '../../support/keys/served-keys';
-import { until } from '../../support/until';
 import { writerOf } from '../../support/keys/writer';
 
 let cluster: TestCluster;
@@ -32,15 +33,10 @@ afterAll(async () => {
   await cluster.dispose();
 });
 
-async function copy(from: string, to: string) {
-  const place = (path: string) => ({ connection, path: Buffer.from(path) });
-  const { job } = await served.keys.contents.duplicate({ from: place(from), to: place(to) });
-  await until('the job has ended', () => !served.jobs.isRunning(job));
-  return served.jobs.state.value.jobs.find(({ id }) => id === job)?.status;
-}
+const copy = (from: string, to: string) => served.changes.apply(copyOf(from, to, connection));
 
 it.each(['/small/', '/large/'])('%s is duplicated on a server with low limits', async (prefix) => {
-  expect(await copy(prefix, `/copy${prefix}`)).toMatchObject({ result: { copied: 40, count: 0 } });
+  expect(await copy(prefix, `/copy${prefix}`)).toMatchObject({ result: { written: 40, count: 0 } });
   const copies = await cluster.etcdctl(['get', '--prefix', `/copy${prefix}`]);
   expect(copies.replaceAll('/copy', '')).toBe(await cluster.etcdctl(['get', '--prefix', prefix]));
 });
@@ -48,15 +44,17 @@ it.each(['/small/', '/large/'])('%s is duplicated on a server with low limits', 
 it('a second duplicate into the folder itself adds the rest, and copies no copy', async () => {
   await copy('/app/', '/app/old/');
   await cluster.etcdctl(['del', '/app/old/2']);
-  expect(await copy('/app/', '/app/old/')).toMatchObject({ result: { copied: 1, count: 2 } });
+  expect(await copy('/app/', '/app/old/')).toMatchObject({ result: { written: 1 } });
   expect(await cluster.etcdctl(['get', '--prefix', '/app/old/old/'])).toBe('');
 });
 
-it('a copy names the first skipped key that has a different value', async () => {
+it('a copy tells the keys with a different value from the equal ones, and leaves them', async () => {
   await copy('/large/', '/twice/');
-  expect(await copy('/large/', '/twice/')).toHaveProperty('result', { copied: 0, count: 40 });
   for (const key of ['/twice/13', '/twice/7']) await cluster.etcdctl(['put', key, 'other']);
-  expect(await copy('/large/', '/twice/')).toHaveProperty('result.different', '/twice/13');
+  const status = await served.changes.apply(copyOf('/large/', '/twice/', connection), ({ counts }) =>
+    expect(counts).toMatchObject({ collision: 2, equal: 38 }),
+  );
+  expect(status).toMatchObject({ result: { written: 0 } });
 });
 
 it('a copy stops when its source turns into another cluster, and has no key of that one', async () => {
@@ -69,14 +67,16 @@ it('a copy stops when its source turns into another cluster, and has no key of t
   await putAll(other.node('n1').clientUrl, folder('/small/', 40, 'foreign'));
   // The other cluster must have reached the revision of the copy.
   await putAll(other.node('n1').clientUrl, folder('/later/', 300, 'x'));
-  const { signal } = new AbortController();
-  const from = Buffer.from('/small/');
-  const copying = duplicate(scan(source, rangesOf({ prefix: from }), { signal }), served.client, {
-    from,
-    to: Buffer.from('/mixed/'),
-    signal,
-    progress: () => source.reconnect({ endpoints: other.endpoints }),
+  const call = source.call.bind(source);
+  vi.spyOn(source, 'call').mockImplementation(async (...asked: Parameters<typeof call>) => {
+    const answer = await call(...asked);
+    const hasValues = 'kvs' in answer && (answer.kvs as KeyValue[]).some(({ value }) => value.length > 0);
+    if (hasValues) source.reconnect({ endpoints: other.endpoints });
+    return answer;
   });
+  const from = { kind: 'remote', id: 'source' } as const;
+  const changes = kept(openChanges((ref) => (ref.kind === 'remote' && ref.id === from.id ? source : served.client)));
+  const copying = changes.apply(copyOf('/small/', '/mixed/', from, connection));
   const outcome: unknown = await copying.catch((error: unknown) => error);
   expect(await cluster.etcdctl(['get', '--prefix', '/mixed/'])).not.toContain('foreign');
   expect(outcome).toMatchObject({ code: 'OTHER_CLUSTER' });
@@ -95,7 +95,7 @@ it('a copy and a removal name the key that is too long for their requests', asyn
   const long = `/long/b${'x'.repeat(5000)}`;
   for (const key of ['/long/a', long]) await cluster.etcdctl(['put', key, 'x']);
   const key = `${long.slice(0, 100)}…`;
-  expect(JSON.stringify(await copy('/long/', '/other/'))).toContain(key);
+  expect(JSON.stringify(await copy('/long/', '/other/'))).toContain('/other/bxxx');
 
   const client = new EtcdClient({ endpoints: cluster.endpoints, log: silentLog });
   onTestFinished(() => client.dispose());

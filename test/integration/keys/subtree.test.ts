@@ -36,7 +36,7 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     const changes = [change('a/1', '', one?.modRevision), change('a/3', 'new')];
     expect(await write('a/', [...changes, change('a/2', 'taken')])).toEqual({ saved: false });
     expect(await read('a/')).toEqual([one, two]);
-    expect(await write('a/', [...changes, change('a/2', null, two?.modRevision)])).toEqual({ saved: true });
+    expect(await write('a/', [...changes, change('a/2', null, two?.modRevision)])).toMatchObject({ saved: true });
     expect(await read('a/')).toMatchObject([
       { value: text(''), lease: one?.lease },
       { key: text('a/3'), lease: null },
@@ -57,7 +57,7 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     const [one] = (await read('r/')) ?? [];
     const over = (value: string) => [{ ...change('r/1', 'mine', one?.modRevision), read: text(value) }];
     expect(await write('r/', over('old'))).toEqual({ saved: false });
-    expect(await write('r/', over('theirs'))).toEqual({ saved: true });
+    expect(await write('r/', over('theirs'))).toMatchObject({ saved: true });
   });
 
   it.each([
@@ -83,7 +83,7 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     );
     const [one] = (await read('m/')) ?? [];
     const changes = keys.map((key) => ({ ...change(key, 'new', one?.modRevision), read: text('') }));
-    expect(await write('m/', changes)).toEqual({ saved: true });
+    expect(await write('m/', changes)).toMatchObject({ saved: true });
   });
 
   it('is read only while it is small', async () => {

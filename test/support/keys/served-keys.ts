@@ -11,7 +11,7 @@ import { keysArea } from '../../../src-main/keys/area';
 import { implementer } from '../../../src-main/rpc/implementer';
 import { callContext } from '../../../src-main/rpc/open-streams';
 import { contentsNeeds } from './needs';
-import { changesOf } from './writer';
+import { openChanges } from './opened-changes';
 
 export const connection = { kind: 'remote', id: 'plain' } as const;
 export const readOnly = { kind: 'remote', id: 'read-only' } as const;
@@ -27,8 +27,9 @@ export function serveKeys(endpoints: readonly string[], log = silentLog) {
   const clientOf = (ref: ConnectionRef) =>
     ref.kind === 'remote' && ref.id === readOnly.id ? reader : client;
   const jobs = new Jobs({ log });
+  const changes = openChanges(clientOf, jobs);
   const area = keysArea(
-    { ...contentsNeeds(clientOf, jobs), changes: changesOf(clientOf), commands: new CommandLog(), log },
+    { ...contentsNeeds(clientOf, jobs), changes: changes.writer, commands: new CommandLog(), log },
     implementer(log).keys,
   );
   const keys = createRouterClient(area.router, callContext());
@@ -40,6 +41,7 @@ export function serveKeys(endpoints: readonly string[], log = silentLog) {
     keys,
     client,
     jobs,
+    changes,
     /** Opens a tree, and returns its name when it has all keys. */
     async openTree(filter = '') {
       const tree = crypto.randomUUID();
@@ -71,6 +73,7 @@ export function serveKeys(endpoints: readonly string[], log = silentLog) {
       abort.abort();
       await jobs.dispose();
       await area.dispose();
+      await changes.dispose();
       client.dispose();
       reader.dispose();
     },
