@@ -153,9 +153,24 @@ it('a copy that was cut short does not come back when its repeat is dismissed', 
 
 it('the jobs of the first format open, and its copies are still known to be incomplete', async () => {
   const at = '2026-11-27T12:00:00.000Z';
-  const running = { connection: null, startedAt: at, progress: null, step: null, status: { state: 'running', cancelling: false } };
-  const copy = (id: string, about: object) => ({ ...running, id, kind: 'duplicateFolder', about: { prefix: `/${id}/`, target: '/b/', ...about } });
-  const done = (result: object) => ({ state: 'done', endedAt: at, result: { copied: 3, count: 1, ...result } });
+  const running = {
+    connection: null,
+    startedAt: at,
+    progress: null,
+    step: null,
+    status: { state: 'running', cancelling: false },
+  };
+  const copy = (id: string, about: object) => ({
+    ...running,
+    id,
+    kind: 'duplicateFolder',
+    about: { prefix: `/${id}/`, target: '/b/', ...about },
+  });
+  const done = (result: object) => ({
+    state: 'done',
+    endedAt: at,
+    result: { copied: 3, count: 1, ...result },
+  });
   const jobs = [
     { ...running, id: 'removal', kind: 'removePrefix', about: { prefix: '/a/' } },
     { ...copy('killed', {}), step: { code: 'reading', data: { revision: '7' }, at } },

@@ -8,7 +8,10 @@ import type { Log } from '../base/log';
 import { firstJob, fromFirstFormat } from './first-format';
 
 /** `jobs.json`. To change it, see `FileFormat`. */
-const format = FileFormat.first(v.object({ jobs: v.array(firstJob) })).next(v.object({ jobs: v.array(job) }), ({ jobs }) => ({ jobs: jobs.map(fromFirstFormat) }));
+const format = FileFormat.first(v.object({ jobs: v.array(firstJob) })).next(
+  v.object({ jobs: v.array(job) }),
+  ({ jobs }) => ({ jobs: jobs.map(fromFirstFormat) }),
+);
 
 /**
  * Saves the unfinished jobs. A job that is still marked as running at the next start was cut short when the app closed

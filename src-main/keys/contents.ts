@@ -72,7 +72,12 @@ export class Contents {
     const counted = await countPrefix(this.#needs.connections.client(connection), folder, { signal });
     if (counted.count > MAX_UNDONE_FOLDER.keys) return false;
     let bytes = 0;
-    for await (const { kvs } of this.#pagesOf({ connection, path: folder.prefix }, counted, signal, folder.within)) {
+    for await (const { kvs } of this.#pagesOf(
+      { connection, path: folder.prefix },
+      counted,
+      signal,
+      folder.within,
+    )) {
       bytes = kvs.reduce((sum, { key, value }) => sum + key.length + value.length, bytes);
       if (bytes > MAX_UNDONE_FOLDER.bytes) return false;
     }

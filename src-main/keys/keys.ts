@@ -187,7 +187,10 @@ export class Keys implements Disposable {
     return this.#do(
       connection,
       { command: removePrefixCommand(folder), on: whole(folder) },
-      () => this.#deleting(connection, folder, (writer) => edits.removePrefix(writer, folder, confirmed, { unsent })),
+      () =>
+        this.#deleting(connection, folder, (writer) =>
+          edits.removePrefix(writer, folder, confirmed, { unsent }),
+        ),
       ({ kind }) => kind === 'removed',
     );
   }
@@ -211,7 +214,9 @@ export class Keys implements Disposable {
         };
         return recorded(this.#options.recorder, { ...action, isPartlyDone: () => hasDeleted }, async () => {
           const run = () =>
-            this.#deleting(connection, removal, (writer) => removeInBatches(writer, removal, { signal, deleted }));
+            this.#deleting(connection, removal, (writer) =>
+              removeInBatches(writer, removal, { signal, deleted }),
+            );
           const { left, ...done } = await namingPermitted(client, whole(removal), run);
           return { ...done, count: left };
         });
@@ -245,10 +250,12 @@ export class Keys implements Disposable {
   ): Promise<T & { change?: string }> {
     const client = this.#options.client(connection);
     const recording = this.#options.changes.begin(connection, 'delete');
-    const result = await run(folderWriter(client, recording, { prefix, keepsValues })).catch((error: unknown) => {
-      recording.end();
-      throw error;
-    });
+    const result = await run(folderWriter(client, recording, { prefix, keepsValues })).catch(
+      (error: unknown) => {
+        recording.end();
+        throw error;
+      },
+    );
     const change = recording.end();
     return { ...result, ...(change !== null && recording.canUndo && { change }) };
   }

@@ -82,9 +82,11 @@ export async function removeInBatches(
     if (gone) compare.push(unchangedSince(gone, 0n));
     const since = { key: span.key, revision: reached };
     const asked = client.lineage.ask();
-    const { answer } = await checkedSince(client, since, options).then((checked) => writer.commit({ compare, success: [deleteOperation(span)] }, checked)).catch((error: unknown) => {
-      throw namingKey(error, span.rangeEnd.length > span.key.length ? span.rangeEnd : span.key);
-    });
+    const { answer } = await checkedSince(client, since, options)
+      .then((checked) => writer.commit({ compare, success: [deleteOperation(span)] }, checked))
+      .catch((error: unknown) => {
+        throw namingKey(error, span.rangeEnd.length > span.key.length ? span.rangeEnd : span.key);
+      });
     if (!answer.succeeded && gone) {
       await checkReturned(gone);
       gone = null;

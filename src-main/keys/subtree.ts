@@ -77,7 +77,10 @@ export async function writeSubtree(
   const success = edit.changes.map(({ key, value, modRevision }) =>
     value ? putOperation({ key, value, ignoreLease: modRevision !== '0' }) : deleteOperation({ key }),
   );
-  const { answer, change } = await writer.commit({ compare, success }, { ...options, ...expectedClusterOf(edit) });
+  const { answer, change } = await writer.commit(
+    { compare, success },
+    { ...options, ...expectedClusterOf(edit) },
+  );
   return { saved: answer.succeeded, ...(change && { change }) };
 }
 

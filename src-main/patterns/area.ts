@@ -22,7 +22,10 @@ interface Needs {
 }
 
 /** Registers the area of the four patterns. */
-export function patternsArea({ patterns, connections, changes, commands, host }: Needs, os: Implementer['patterns']) {
+export function patternsArea(
+  { patterns, connections, changes, commands, host }: Needs,
+  os: Implementer['patterns'],
+) {
   const playground = ({ connection, pattern }: { connection: ConnectionRef; pattern: Pattern }) =>
     patterns.get(connection).playground(pattern);
   const router = {

@@ -14,7 +14,11 @@ const text = computed(() => {
   if (job.kind !== 'applyChange') return t('jobs.place.in', { name });
   const { source = connection, about } = job;
   if (about.from === undefined) return whereText(about, name);
-  const named = { from: withMarks(about.from), to: withMarks(about.to ?? ''), source: connectionName(source) };
+  const named = {
+    from: withMarks(about.from),
+    to: withMarks(about.to ?? ''),
+    source: connectionName(source),
+  };
   return t('jobs.place.between', { ...named, name });
 });
 </script>

@@ -20,7 +20,10 @@ const unfinished = computed(() => [
   ...new Set([...runningOn(keys, jobs.all), ...(target ? runningOn(target, jobs.all) : [])]),
   ...(deletes ? incompleteCopiesOf(keys, jobs.all) : []),
 ]);
-const losesKeys = computed(() => deletes && unfinished.value.some(({ kind, about }) => kind === 'applyChange' && about.action === 'copy'));
+const losesKeys = computed(
+  () =>
+    deletes && unfinished.value.some(({ kind, about }) => kind === 'applyChange' && about.action === 'copy'),
+);
 const title = computed(() => {
   const runs = unfinished.value.some(({ status }) => status.state === 'running');
   return t(runs ? 'jobs.unfinished' : 'jobs.incompleteCopy', {}, unfinished.value.length);

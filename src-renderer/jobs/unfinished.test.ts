@@ -37,12 +37,7 @@ it.each([
 
 it.each([
   ['that wrote all of its keys is complete', {}, {}, null],
-  [
-    'that left a changed key alone is not complete',
-    {},
-    { count: 1, first: '/new/a' },
-    '/new/a had changed',
-  ],
+  ['that left a changed key alone is not complete', {}, { count: 1, first: '/new/a' }, '/new/a had changed'],
   [
     'of the permitted ranges is not complete',
     { only: 'permitted' },

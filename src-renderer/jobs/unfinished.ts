@@ -13,11 +13,14 @@ export function runningOn(keys: Keys, jobs: readonly Job[]): readonly Job[] {
 
 /** The `incompleteCopies` of these keys. */
 export function incompleteCopiesOf(keys: Keys, jobs: readonly Job[]): readonly Job[] {
-  return incompleteCopies(jobs).filter(({ about, source = null }) => overlaps(keys, [source, about.from ?? null]));
+  return incompleteCopies(jobs).filter(({ about, source = null }) =>
+    overlaps(keys, [source, about.from ?? null]),
+  );
 }
 
 function keysOf({ kind, about, connection, source }: Job): readonly (ManyKeys | null)[] {
-  if (kind === 'applyChange') return [connection, source ?? null, about.from ?? null, about.to ?? about.subject];
+  if (kind === 'applyChange')
+    return [connection, source ?? null, about.from ?? null, about.to ?? about.subject];
   if (kind === 'removePrefix') return [connection, about.prefix];
   return kind === 'revokeLeases' ? [connection] : [];
 }

@@ -1,4 +1,11 @@
-import { isCutShort, type Job, type JobOf, type JobProgress, type JobStep, type JobTrouble } from '@shared/contract/jobs';
+import {
+  isCutShort,
+  type Job,
+  type JobOf,
+  type JobProgress,
+  type JobStep,
+  type JobTrouble,
+} from '@shared/contract/jobs';
 import { inTurn } from '../i18n/list';
 import { t, type TextKey } from '../i18n/text';
 import { withMarks } from '../values/key-text';

@@ -179,7 +179,9 @@ export function workOf({ id, kind, about, source, connection }: Job): string {
 
 /** The copies that have ended without all of their keys at the target, and that nobody has started again. */
 export function incompleteCopies(all: readonly Job[]): JobOf<'applyChange'>[] {
-  const copies = all.filter((each) => each.kind === 'applyChange').filter(({ about }) => about.action === 'copy');
+  const copies = all
+    .filter((each) => each.kind === 'applyChange')
+    .filter(({ about }) => about.action === 'copy');
   const latest = new Map(copies.map((each) => [workOf(each), each]));
   return [...latest.values()].filter(({ about, status }) =>
     status.state === 'done' ? 'only' in about || status.result.count > 0 : status.state !== 'running',

@@ -246,7 +246,11 @@ const keyFolder = v.object({ prefix: bytes, within: folderParts });
 export type KeyFolder = v.InferOutput<typeof keyFolder>;
 
 /** With `keepsValues`, etcd sends the deleted values, for undo. Ask `fitsUndo` first. */
-const removal = { connection: connectionRef, ...keyFolder.entries, keepsValues: v.optional(v.boolean(), false) };
+const removal = {
+  connection: connectionRef,
+  ...keyFolder.entries,
+  keepsValues: v.optional(v.boolean(), false),
+};
 
 /** What a folder may have to be edited as a whole. `changes` is etcd's default for --max-txn-ops. */
 export const MAX_SUBTREE = { keys: 500, bytes: 128 * 1024, changes: 128 };
@@ -398,13 +402,17 @@ export const keys = {
    * Writes one key, in one transaction with its guard. REQUEST_TOO_LARGE, LEASE_NOT_FOUND, NO_SPACE,
    * PERMISSION_DENIED.
    */
-  put: procedure.input(v.object({ ...ofKey, value: bytes, lease: leaseChoice, guard, partOf })).output(putResult),
+  put: procedure
+    .input(v.object({ ...ofKey, value: bytes, lease: leaseChoice, guard, partOf }))
+    .output(putResult),
   /** Deletes one key, in one transaction with its guard. */
   remove: procedure.input(v.object({ ...ofKey, guard, partOf })).output(removeResult),
   /** Counts the keys of a folder, in the cluster. KEY_EMPTY for an empty prefix. */
   countPrefix: procedure.input(v.object({ connection: connectionRef, ...keyFolder.entries })).output(counted),
   /** Whether a folder is within `MAX_UNDONE_FOLDER`. Reads its values up to that size, and none if it has too many keys. */
-  fitsUndo: procedure.input(v.object({ connection: connectionRef, ...keyFolder.entries })).output(v.boolean()),
+  fitsUndo: procedure
+    .input(v.object({ connection: connectionRef, ...keyFolder.entries }))
+    .output(v.boolean()),
   /**
    * Deletes exactly the keys of a folder, in one transaction, unless keys were created among them since the
    * count. For `MAX_CHECKED_KEYS` keys at most. OTHER_CLUSTER, WENT_BACK or COUNT_OUTDATED, and nothing is deleted, when the

@@ -48,7 +48,14 @@ describe.each(transports)('keys over %s', (_name, serve) => {
     const os = implementer(silentLog);
     const jobs = new Jobs({ log: silentLog });
     changes = openChanges(() => etcd, jobs);
-    keys = new Keys({ client: () => etcd, changes: changes.writer, recorder: commands, jobs, log: silentLog, lingerMs: 0 });
+    keys = new Keys({
+      client: () => etcd,
+      changes: changes.writer,
+      recorder: commands,
+      jobs,
+      log: silentLog,
+      lingerMs: 0,
+    });
     const needs = contentsNeeds(() => etcd, jobs);
     served = await serve({
       keys: { ...keysRouter(os.keys, keys, needs), search: openSearch(needs, os.keys.search, keys).router },

@@ -56,7 +56,11 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     for (const beside of ['dir', 'dir.', 'dir0']) await put(client, { key: text(beside) });
     const confirmed = await countPrefix(client, { prefix: folder });
     const { report, told } = reporting();
-    const done = await removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
+    const done = await removeInBatches(
+      writerOf(client),
+      { prefix: folder, confirmed, scope: 'existing' },
+      report,
+    );
     expect(done).toEqual({ deleted: 2500, left: 0 });
     expect(told).toEqual([0, 1000, 2000, 2500]);
     expect(await left()).toEqual(['dir', 'dir.', 'dir0']);
@@ -77,7 +81,11 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     write(`${nameOf(3)}+`);
     await Promise.all(writes);
     const { report } = reporting((deleted) => write(`${nameOf(1200)}.${deleted}`));
-    const done = await removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
+    const done = await removeInBatches(
+      writerOf(client),
+      { prefix: folder, confirmed, scope: 'existing' },
+      report,
+    );
     await Promise.all(writes);
     expect(done.deleted).toBe(1499);
     expect(await left()).toEqual([...created].sort());
@@ -99,7 +107,11 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     });
     onTestFinished(() => racing.mockRestore());
     const { report, told } = reporting();
-    const done = await removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
+    const done = await removeInBatches(
+      writerOf(client),
+      { prefix: folder, confirmed, scope: 'existing' },
+      report,
+    );
     expect(done).toEqual({ deleted: 10, left: 1 });
     expect(told.length).toBeGreaterThan(2);
     expect(await left()).toEqual([`${nameOf(4)}+`]);
@@ -124,7 +136,11 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     try {
       const abort = new AbortController();
       const report: RemovalReport = { signal: abort.signal, deleted: (count) => (isLost = count === 1000) };
-      const cancelled = removeInBatches(writerOf(own), { prefix: folder, confirmed, scope: 'existing' }, report);
+      const cancelled = removeInBatches(
+        writerOf(own),
+        { prefix: folder, confirmed, scope: 'existing' },
+        report,
+      );
       await until('a batch is held', () => own.held.state.value.length > 0);
       abort.abort();
       isLost = false;
@@ -141,7 +157,11 @@ describe.each(etcdFolders())('a folder deleted in batches from etcd $version', (
     const { report, told } = reporting((deleted, abort) => {
       if (deleted === 2000) abort.abort();
     });
-    const cancelled = removeInBatches(writerOf(client), { prefix: folder, confirmed, scope: 'existing' }, report);
+    const cancelled = removeInBatches(
+      writerOf(client),
+      { prefix: folder, confirmed, scope: 'existing' },
+      report,
+    );
     await expect(cancelled).rejects.toMatchObject({ value: { code: 'CANCELLED' } });
     expect(told.at(-1)).toBe(2000);
     expect((await countPrefix(client, { prefix: folder })).count).toBe(1500);

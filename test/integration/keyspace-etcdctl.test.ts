@@ -165,7 +165,8 @@ describe.each(etcdFolders())('the commands of etcdctl $version', ({ folder }) =>
       }
     }
     const counted = () => edits.countPrefix(client, { prefix: bytes('dir/') });
-    const removed = async () => edits.removePrefix(writerOf(client), { prefix: bytes('dir/') }, await counted());
+    const removed = async () =>
+      edits.removePrefix(writerOf(client), { prefix: bytes('dir/') }, await counted());
     const after = await sameAs(before, removed, () => removePrefixCommand({ prefix: bytes('dir/') }));
     expect(after).toHaveLength(keys.length + 2);
   });

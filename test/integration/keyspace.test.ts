@@ -108,12 +108,19 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
           ]);
           const guard = { kind: 'unchanged', modRevision: current?.modRevision ?? '' } as const;
           const value = text('edited');
-          const saved = await putGuarded(writerOf(client), { key: path, value, lease: { kind: 'keep' }, guard });
+          const saved = await putGuarded(writerOf(client), {
+            key: path,
+            value,
+            lease: { kind: 'keep' },
+            guard,
+          });
           expect(saved.kind).toBe('saved');
           const edited = await get(client, path, null, { log });
           expect(edited.current?.value).toEqual(value);
           const modRevision = edited.current?.modRevision ?? '';
-          expect((await remove(writerOf(client), path, { kind: 'unchanged', modRevision })).kind).toBe('removed');
+          expect((await remove(writerOf(client), path, { kind: 'unchanged', modRevision })).kind).toBe(
+            'removed',
+          );
         }
         await until('the tree is empty', () => tree.length === 0);
         expect(await fresh()).toEqual([]);
@@ -188,10 +195,15 @@ describe.each(etcdFolders())('the keys of a cluster of etcd $version', ({ folder
     const late = await putGuarded(writerOf(client), { key: one, value, lease, guard });
     expect(late.kind === 'conflict' && late.current?.value).toEqual(text('theirs'));
     expect((await remove(writerOf(client), one, guard)).kind).toBe('conflict');
-    expect(await putGuarded(writerOf(client), { key: one, value, lease, guard: { kind: 'none' } })).toMatchObject({
+    expect(
+      await putGuarded(writerOf(client), { key: one, value, lease, guard: { kind: 'none' } }),
+    ).toMatchObject({
       kind: 'saved',
     });
-    expect(await remove(writerOf(client), one, { kind: 'none' })).toMatchObject({ kind: 'removed', deleted: 1 });
+    expect(await remove(writerOf(client), one, { kind: 'none' })).toMatchObject({
+      kind: 'removed',
+      deleted: 1,
+    });
     expect(await putGuarded(writerOf(client), { key: one, value, lease, guard })).toEqual({
       kind: 'conflict',
       current: null,

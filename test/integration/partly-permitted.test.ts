@@ -77,7 +77,9 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
   function as(user: string) {
     const client = clientOf(user);
     const recorder = { record: (action: RecordedAction) => void told.push(action) };
-    keys = store.add(new Keys({ client: () => client, changes: changesOf(() => client), recorder, jobs, log: silentLog }));
+    keys = store.add(
+      new Keys({ client: () => client, changes: changesOf(() => client), recorder, jobs, log: silentLog }),
+    );
     watches = store.add(new Watches({ source: () => sessionSource(client, silentLog), recorder }));
   }
   async function refusalOf(action: Promise<unknown>) {
@@ -165,7 +167,9 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
   it('loses nothing outside of its prefix, whatever ranges are named', async () => {
     const client = root;
     const recorder = { record: () => undefined };
-    const all = store.add(new Keys({ client: () => client, changes: changesOf(() => client), recorder, jobs, log: silentLog }));
+    const all = store.add(
+      new Keys({ client: () => client, changes: changesOf(() => client), recorder, jobs, log: silentLog }),
+    );
     await put(root, { key: bytes('elsewhere') });
     const within = [allKeys];
     const counted = await all.countPrefix(connection, { prefix, within });
@@ -206,7 +210,9 @@ describe.each(etcdFolders())('a folder that is only partly permitted, in etcd $v
   it('is duplicated in the ranges that may be read, which its review says', async () => {
     const client = clientOf('ann');
     const changes = kept(openChanges(() => client));
-    const status = await changes.apply(copyOf('dir/', 'other/', connection), (plan) => expect(plan.isPartial).toBe(true));
+    const status = await changes.apply(copyOf('dir/', 'other/', connection), (plan) =>
+      expect(plan.isPartial).toBe(true),
+    );
     expect(status).toMatchObject({ result: { written: 4 } });
     expect((await left()).slice(-4)).toEqual(['other/a1', 'other/a2', 'other/d1', 'other/g1']);
   });

@@ -61,7 +61,10 @@ describe('the deletion of a folder', () => {
     expect(button('Delete 42 keys')?.attributes('disabled')).toBeUndefined();
     await submit();
     const confirmed = { count: 42, revision: '1204' };
-    expect(calls.removePrefix).toHaveBeenCalledExactlyOnceWith({ connection, prefix, keepsValues: true, confirmed }, anySender);
+    expect(calls.removePrefix).toHaveBeenCalledExactlyOnceWith(
+      { connection, prefix, keepsValues: true, confirmed },
+      anySender,
+    );
     expect(removed).toHaveBeenCalledExactlyOnceWith(prefix);
     expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
     expect(toasts.value.at(-1)?.title).toBe('Deleted 42 keys');
@@ -213,7 +216,10 @@ describe('the deletion of a folder', () => {
     calls.removePrefix.mockResolvedValue({ kind: 'removed', revision: '1305', deleted: 7 });
     await submit();
     const confirmed = { count: 7, revision: '1300' };
-    expect(calls.removePrefix).toHaveBeenLastCalledWith({ connection, prefix, within, keepsValues: true, confirmed }, anySender);
+    expect(calls.removePrefix).toHaveBeenLastCalledWith(
+      { connection, prefix, within, keepsValues: true, confirmed },
+      anySender,
+    );
     expect(toasts.value.at(-1)?.text).toBe('In the permitted ranges of /app/, at revision 1,305');
   });
 

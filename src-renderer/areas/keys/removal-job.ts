@@ -15,7 +15,9 @@ interface RemovalJob {
   readonly job: Readonly<Ref<JobOf<'removePrefix'> | null>>;
   /** Whether it was started and has not been heard of yet. */
   readonly starting: Readonly<Ref<boolean>>;
-  readonly start: (wanted: KeyFolder & { confirmed: Counted; scope: PrefixRemovalScope; keepsValues: boolean }) => Promise<void>;
+  readonly start: (
+    wanted: KeyFolder & { confirmed: Counted; scope: PrefixRemovalScope; keepsValues: boolean },
+  ) => Promise<void>;
   /** Shows a job that has ended no more. */
   readonly forget: () => void;
 }

@@ -91,8 +91,7 @@ watch(
           {{ state.status === 'live' ? summaryOf(site, state, now) : t('patterns.staleText') }}
         </p>
         <SecretsButton v-if="editor?.hasSecrets" :is-masked="editor.isMasked" @click="editor.toggleSecrets" />
-        <template v-if="editor"
-          ><EditSchema :editor="editor" /><CompareConfig :editor="editor" /></template>
+        <template v-if="editor"><EditSchema :editor="editor" /><CompareConfig :editor="editor" /></template>
         <UiBadge :tone="state.status === 'live' ? 'ok' : 'warn'">{{
           t(`patterns.status.${state.status}`)
         }}</UiBadge>

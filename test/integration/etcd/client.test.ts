@@ -312,7 +312,13 @@ describe('a client of five nodes, one of them dead and one hung', () => {
         clusterId: client.lineage.clusterId.toString(16),
         edits: [{ name: 'a', value: '1', modRevision: '0' }],
       },
-      { client, changes: changesOf(() => client), commands: { record: () => undefined }, lease: 0n, launcher },
+      {
+        client,
+        changes: changesOf(() => client),
+        commands: { record: () => undefined },
+        lease: 0n,
+        launcher,
+      },
     );
     // Longer than its deadline, and than a read would wait.
     await new Promise((resolve) => setTimeout(resolve, 5500));

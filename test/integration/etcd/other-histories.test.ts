@@ -192,7 +192,9 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       expect(failure).toMatchObject({ code: 'OTHER_CLUSTER', data: { action: 'Txn' } });
       return true;
     });
-    await expect(edits.remove(writerOf(client), bytes('k'), guard)).rejects.toMatchObject({ code: 'OTHER_CLUSTER' });
+    await expect(edits.remove(writerOf(client), bytes('k'), guard)).rejects.toMatchObject({
+      code: 'OTHER_CLUSTER',
+    });
     const created = { ...edit, key: bytes('new'), lease: { kind: 'none' } } as const;
     await expect(
       edits.put(writerOf(client), { ...created, guard: { kind: 'absent', clusterId } }),
@@ -225,7 +227,9 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
       return true;
     });
     for (const scope of ['existing', 'all'] as const)
-      await expect(removeInBatches(writerOf(client), { ...counted, scope }, unwatched())).rejects.toMatchObject({
+      await expect(
+        removeInBatches(writerOf(client), { ...counted, scope }, unwatched()),
+      ).rejects.toMatchObject({
         code: 'OTHER_CLUSTER',
       });
     expect((await edits.countPrefix(clientOf([second.node.clientUrl]), counted)).count).toBe(2);
@@ -261,13 +265,18 @@ describe.each(etcdFolders())('behind one connection, of etcd $version,', ({ fold
     for (const other of [{ createRevision: modRevision }, { version: '1' }]) {
       const guard = { kind: 'unchanged', modRevision, ...other } as const;
       const edit = { key: bytes('k'), value: bytes('edited'), lease: { kind: 'keep' }, guard } as const;
-      expect(await edits.put(writerOf(client), edit)).toMatchObject({ kind: 'conflict', current: { version: '2' } });
+      expect(await edits.put(writerOf(client), edit)).toMatchObject({
+        kind: 'conflict',
+        current: { version: '2' },
+      });
       expect(await edits.remove(writerOf(client), bytes('k'), guard)).toMatchObject({ kind: 'conflict' });
       expect(await edits.isAt(client, bytes('k'), { modRevision, ...other })).toBe(false);
     }
     const over = (value: string) => ({ kind: 'unchanged', modRevision, value: bytes(value) }) as const;
     const edit = { key: bytes('k'), value: bytes(''), lease: { kind: 'keep' } } as const;
-    expect(await edits.put(writerOf(client), { ...edit, guard: over('lost') })).toMatchObject({ kind: 'conflict' });
+    expect(await edits.put(writerOf(client), { ...edit, guard: over('lost') })).toMatchObject({
+      kind: 'conflict',
+    });
     expect(await edits.remove(writerOf(client), bytes('k'), over(''))).toMatchObject({ kind: 'conflict' });
     const saved = await edits.put(writerOf(client), { ...edit, guard: over('two') });
     const empty = { ...over(''), modRevision: saved.kind === 'saved' ? saved.revision : '' };

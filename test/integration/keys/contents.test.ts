@@ -170,13 +170,18 @@ describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {
 
   it('are not duplicated over a key that exists, nor to a read-only connection', async () => {
     await write(['/mine/config.yaml', 'mine']);
-    expect(await copy('/myapp/', '/mine/', readOnly)).toMatchObject({ trouble: { failure: { code: 'READ_ONLY' } } });
+    expect(await copy('/myapp/', '/mine/', readOnly)).toMatchObject({
+      trouble: { failure: { code: 'READ_ONLY' } },
+    });
     expect(await copy('/myapp/', '/mine/')).toMatchObject({ result: { written: 3 } });
     expect(await under('/mine/')).toContainEqual(['config.yaml', 'mine']);
   });
 
   it('are duplicated as far as was reported when that is cancelled', { tags: ['long'] }, async () => {
-    await putAll(cluster.node('n1').clientUrl, Array.from({ length: 6000 }, (_, at) => [`/whole/${at}`, 'x'] as const));
+    await putAll(
+      cluster.node('n1').clientUrl,
+      Array.from({ length: 6000 }, (_, at) => [`/whole/${at}`, 'x'] as const),
+    );
     const { job } = await served.changes.start(copyOf('/whole/', '/part/', connection));
     const reported = () => served.jobs.state.value.jobs.find(({ id }) => id === job)?.progress?.done ?? 0;
     await until('some keys are written', () => reported() > 0);

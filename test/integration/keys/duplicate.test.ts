@@ -75,7 +75,9 @@ it('a copy stops when its source turns into another cluster, and has no key of t
     return answer;
   });
   const from = { kind: 'remote', id: 'source' } as const;
-  const changes = kept(openChanges((ref) => (ref.kind === 'remote' && ref.id === from.id ? source : served.client)));
+  const changes = kept(
+    openChanges((ref) => (ref.kind === 'remote' && ref.id === from.id ? source : served.client)),
+  );
   const copying = changes.apply(copyOf('/small/', '/mixed/', from, connection));
   const outcome: unknown = await copying.catch((error: unknown) => error);
   expect(await cluster.etcdctl(['get', '--prefix', '/mixed/'])).not.toContain('foreign');

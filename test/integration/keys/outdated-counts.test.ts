@@ -45,11 +45,13 @@ describe.each(etcdFolders())('in etcd $version,', ({ folder }) => {
     await node.healthy();
     await put(client, { key: bytes('f/new'), value: bytes('') });
     const wentBack = { code: 'WENT_BACK', data: { revision: counted.confirmed.revision } };
-    await expect(edits.removePrefix(writerOf(client), counted, counted.confirmed)).rejects.toMatchObject(wentBack);
+    await expect(edits.removePrefix(writerOf(client), counted, counted.confirmed)).rejects.toMatchObject(
+      wentBack,
+    );
     for (const scope of ['existing', 'all'] as const)
-      await expect(removeInBatches(writerOf(client), { ...counted, scope }, unwatched())).rejects.toMatchObject(
-        wentBack,
-      );
+      await expect(
+        removeInBatches(writerOf(client), { ...counted, scope }, unwatched()),
+      ).rejects.toMatchObject(wentBack);
     // A restore can also come between the count's check and the transaction.
     const since = { key: bytes('f/1'), revision: BigInt(counted.confirmed.revision) };
     await expect(checkedSince(client, since)).rejects.toMatchObject(wentBack);

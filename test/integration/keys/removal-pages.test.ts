@@ -22,7 +22,11 @@ async function removeFrom(lie: Lie, scope: PrefixRemovalScope): Promise<void> {
   const folder = { prefix: Buffer.from('a/') };
   const { signal } = new AbortController();
   const confirmed = await countPrefix(client, folder, { signal });
-  await removeInBatches(writerOf(client), { ...folder, confirmed, scope }, { signal, deleted: () => undefined });
+  await removeInBatches(
+    writerOf(client),
+    { ...folder, confirmed, scope },
+    { signal, deleted: () => undefined },
+  );
 }
 
 it('a removal asks for few keys while it does not know how narrow the link is', async () => {

@@ -41,7 +41,11 @@ describe.each(etcdFolders())('the members of etcd $version', (etcd) => {
 
     await removePrefix(writerOf(client), folder, await compactedCount());
     const report = { signal: new AbortController().signal, deleted: () => undefined };
-    await removeInBatches(writerOf(client), { ...folder, confirmed: await compactedCount(), scope: 'all' }, report);
+    await removeInBatches(
+      writerOf(client),
+      { ...folder, confirmed: await compactedCount(), scope: 'all' },
+      report,
+    );
     expect(counts).toEqual([
       [0, 0, 0],
       [0, 0, 0],

@@ -36,7 +36,9 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     const changes = [change('a/1', '', one?.modRevision), change('a/3', 'new')];
     expect(await write('a/', [...changes, change('a/2', 'taken')])).toEqual({ saved: false });
     expect(await read('a/')).toEqual([one, two]);
-    expect(await write('a/', [...changes, change('a/2', null, two?.modRevision)])).toMatchObject({ saved: true });
+    expect(await write('a/', [...changes, change('a/2', null, two?.modRevision)])).toMatchObject({
+      saved: true,
+    });
     expect(await read('a/')).toMatchObject([
       { value: text(''), lease: one?.lease },
       { key: text('a/3'), lease: null },
@@ -72,7 +74,9 @@ describe.each(etcdFolders())('a folder edited as a whole in etcd $version', ({ f
     await cluster.etcdctl([verb, at + path, ...(verb === 'put' ? ['0'] : [])]);
     const changes = [change(`${at}list/0/url`, 'b', keys[0]?.modRevision)];
     const guarded = [{ prefix: text(`${at}list/`), keys }];
-    expect(await writeSubtree(writerOf(client), { prefix: text(at), changes, guarded }, {})).toMatchObject({ saved });
+    expect(await writeSubtree(writerOf(client), { prefix: text(at), changes, guarded }, {})).toMatchObject({
+      saved,
+    });
   });
 
   it('stays within the conditions that etcd allows when many keys change', async () => {

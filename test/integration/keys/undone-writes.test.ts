@@ -67,7 +67,11 @@ function saveSetting({ prefix, modRevision }: Folder) {
 
 it.each<[string, string, (of: Folder) => Promise<object>]>([
   ['save', 'put', ({ key, guard }) => save(key, { kind: 'keep' }, guard)],
-  ['create', 'put', ({ prefix }) => save(bytes(`${prefix.toString()}c`), { kind: 'none' }, { kind: 'absent' })],
+  [
+    'create',
+    'put',
+    ({ prefix }) => save(bytes(`${prefix.toString()}c`), { kind: 'none' }, { kind: 'absent' }),
+  ],
   ['lease', 'lease', ({ key, guard }) => save(key, { kind: 'none' }, guard, Uint8Array.of(0, 255))],
   ['delete', 'delete', ({ key, guard }) => served.keys.remove({ connection, key, guard })],
   ['folder', 'delete', removeFolder],
@@ -77,23 +81,35 @@ it.each<[string, string, (of: Folder) => Promise<object>]>([
     'edit',
     ({ key, prefix, modRevision }) => {
       const created = { key: bytes('/yaml/c'), value: bytes('c'), modRevision: '0' };
-      return served.keys.writeSubtree({ connection, prefix, changes: [{ key, value: null, modRevision }, created] });
+      return served.keys.writeSubtree({
+        connection,
+        prefix,
+        changes: [{ key, value: null, modRevision }, created],
+      });
     },
   ],
-])('the write "%s" is listed as %s, and undone exactly, also after a compaction', async (name, kind, write) => {
-  const of = await folder(`/${name}/`);
-  const before = await stored(`/${name}/`);
-  const change = changeOf(await write(of));
-  expect(await stored(`/${name}/`)).not.toEqual(before);
-  expect(served.changes.journal.state.value[0]).toMatchObject({ id: change, kind, undo: 'possible' });
-  const { header } = await put(served.client, { key: bytes('later') });
-  await compact(served.client, { revision: header?.revision ?? 0n });
-  expect(await served.changes.undo(change)).toMatchObject({ state: 'done' });
-  expect(await stored(`/${name}/`)).toEqual(before);
-});
+])(
+  'the write "%s" is listed as %s, and undone exactly, also after a compaction',
+  async (name, kind, write) => {
+    const of = await folder(`/${name}/`);
+    const before = await stored(`/${name}/`);
+    const change = changeOf(await write(of));
+    expect(await stored(`/${name}/`)).not.toEqual(before);
+    expect(served.changes.journal.state.value[0]).toMatchObject({ id: change, kind, undo: 'possible' });
+    const { header } = await put(served.client, { key: bytes('later') });
+    await compact(served.client, { revision: header?.revision ?? 0n });
+    expect(await served.changes.undo(change)).toMatchObject({ state: 'done' });
+    expect(await stored(`/${name}/`)).toEqual(before);
+  },
+);
 
 it('several writes are undone as one change', async () => {
-  const write = { connection, value: bytes('v'), lease: { kind: 'none' }, guard: { kind: 'absent' } } as const;
+  const write = {
+    connection,
+    value: bytes('v'),
+    lease: { kind: 'none' },
+    guard: { kind: 'absent' },
+  } as const;
   const partOf = changeOf(await served.keys.put({ ...write, key: bytes('/parts/b') }));
   await served.keys.put({ ...write, key: bytes('/parts/a'), partOf });
   await served.changes.undo(partOf);
@@ -116,7 +132,11 @@ it('a folder that was deleted in batches comes back as one change', async () => 
 
 it('a folder that is deleted without its values is listed, and offers no Undo', async () => {
   expect(await removeFolder(await folder('/unkept/'), false)).not.toHaveProperty('change');
-  expect(served.changes.journal.state.value[0]).toMatchObject({ subject: '/unkept/', written: 2, undo: 'tooLarge' });
+  expect(served.changes.journal.state.value[0]).toMatchObject({
+    subject: '/unkept/',
+    written: 2,
+    undo: 'tooLarge',
+  });
 });
 
 it('a folder of more than 64 MiB does not fit Undo', { tags: ['long'] }, async () => {
@@ -131,11 +151,14 @@ it('the keys of a revoked lease come back only after a review, which says that t
   const needs = { connections: { client: () => client }, changes: changes.writer, jobs, log: silentLog };
   const area = kept(leasesArea({ ...needs, commands: new CommandLog() }, implementer(silentLog).leases));
   const { id } = await grantLease(client, { ttl: 3600, id: 0n });
-  for (const name of ['a', 'b']) await put(client, { key: bytes(`/revoked/${name}`), value: bytes(name), lease: id });
+  for (const name of ['a', 'b'])
+    await put(client, { key: bytes(`/revoked/${name}`), value: bytes(name), lease: id });
   const leases = createRouterClient(area.router, callContext());
   const change = changeOf(await leases.revoke({ connection, id: hexId(id), confirmed: 2 })) ?? '';
   await expect(changes.undo(change)).rejects.toMatchObject({ code: 'LEASE_ENDED' });
-  await changes.apply({ kind: 'undo', change, collisions: 'stop' }, (plan) => expect(plan.withoutLease).toBe(2));
+  await changes.apply({ kind: 'undo', change, collisions: 'stop' }, (plan) =>
+    expect(plan.withoutLease).toBe(2),
+  );
   expect(await stored('/revoked/')).toEqual([
     ['/revoked/a', '61', 0n],
     ['/revoked/b', '62', 0n],

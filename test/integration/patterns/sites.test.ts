@@ -286,7 +286,13 @@ describe.each(etcdFolders())('on etcd $version', ({ folder }) => {
         { name: 'c', value: '', modRevision: '0', lease: id.toString(16) },
         { name: 'd', value: 'of a lease that has ended', modRevision: '0', lease: 'dead' },
       ];
-      const needs = { client, changes: changesOf(() => client), commands: { record: () => undefined }, lease: 0n, launcher };
+      const needs = {
+        client,
+        changes: changesOf(() => client),
+        commands: { record: () => undefined },
+        lease: 0n,
+        launcher,
+      };
       return (
         await changeConfig(
           { connection: { kind: 'remote', id: '' }, prefix: 'app/', clusterId, edits },

@@ -13,5 +13,8 @@ export function changesOf(client: () => EtcdClient): ChangeWriter {
 export function writerOf(client: EtcdClient): KeyWriter {
   const changes = changesOf(() => client);
   const connection = { kind: 'remote', id: 'plain' } as const;
-  return { client, commit: (transaction, options) => changes.commit(connection, 'edit', transaction, options) };
+  return {
+    client,
+    commit: (transaction, options) => changes.commit(connection, 'edit', transaction, options),
+  };
 }

@@ -73,7 +73,9 @@ function writeOver(known: KeyValue | null): Promise<void> {
       return;
     }
     open.value = false;
-    announceChange(result.change ?? null, { title: t('contents.copyTo.done', { key: withMarks(toText(target.path)) }) });
+    announceChange(result.change ?? null, {
+      title: t('contents.copyTo.done', { key: withMarks(toText(target.path)) }),
+    });
   });
 }
 </script>

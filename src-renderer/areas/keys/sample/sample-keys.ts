@@ -114,7 +114,14 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
     for (const { key, value, lease: id } of samples) {
       const lease: LeaseChoice = id === null ? { kind: 'none' } : { kind: 'lease', id };
       noteUnanswered(toText(key));
-      const result = await engine.keys.put({ connection, key, value, lease, guard: { kind: 'absent' }, partOf });
+      const result = await engine.keys.put({
+        connection,
+        key,
+        value,
+        lease,
+        guard: { kind: 'absent' },
+        partOf,
+      });
       if (result.kind === 'conflict') continue;
       partOf = result.change;
       remember([...without(key), { name: toText(key), revision: result.revision }]);
@@ -146,7 +153,8 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
       else if (result.current) kept++;
       remember(without(key));
     }
-    const title = kept > 0 ? t('keys.sample.kept', { n: formatNumber(kept) }, kept) : t('keys.sample.removed');
+    const title =
+      kept > 0 ? t('keys.sample.kept', { n: formatNumber(kept) }, kept) : t('keys.sample.removed');
     announceChange(partOf ?? null, { title });
   }
   return {

@@ -56,10 +56,16 @@ it('a rollback first shows what it writes, and sends the checked settings throug
   const { list } = await rollBack([spoilt('a'), spoilt('b')], [spoiling('a'), spoiling('b')]);
   await list.setProps({ history: [] });
   expect(openedReview.value?.request).toMatchObject({
-    edits: ['a', 'b'].map((name) => ({ key: bytesOf(`config/${name}`), value: bytesOf('good'), modRevision: '3' })),
+    edits: ['a', 'b'].map((name) => ({
+      key: bytesOf(`config/${name}`),
+      value: bytesOf('good'),
+      modRevision: '3',
+    })),
   });
   await confirm({ a: false, b: true });
-  expect(patterns.change.mock.lastCall?.[0].edits).toMatchObject([{ name: 'b', value: 'good', modRevision: '3' }]);
+  expect(patterns.change.mock.lastCall?.[0].edits).toMatchObject([
+    { name: 'b', value: 'good', modRevision: '3' },
+  ]);
 });
 
 it('a rollback is refused when its key has another value at the same revision, after a restore', async () => {

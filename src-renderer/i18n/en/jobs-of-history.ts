@@ -1,0 +1,2 @@
+/** The kinds of job that read past revisions. */
+export default {};
