@@ -171,13 +171,13 @@ function end(entry: JournalEntry, isComplete: boolean, isResumed: boolean, journ
   journal.saved.note(entry);
 }
 
-/** Undoing an undo brings the first change back, and so on. */
+/** A change that is undone does not go on. Undoing an undo brings the first change back, and so on. */
 function noteUndone({ change }: JournalEntry, journal: Journal): void {
   let isUndone = true;
   for (let id = change.undoes; id !== null; isUndone = !isUndone) {
     const entry = journal.find(id);
     if (!entry) return;
-    if (entry.rows) journal.update(entry, { undo: isUndone ? 'undone' : 'possible' });
+    if (entry.rows) journal.update(entry, { undo: isUndone ? 'undone' : 'possible', state: 'done' });
     id = entry.change.undoes;
   }
 }
