@@ -49,8 +49,7 @@ export async function startApplying(plan: Approved, needs: ApplyNeeds): Promise<
     },
     rows,
     unsure: new Set(),
-    clusterId: target.expected.clusterId ?? 0n,
-    revision: target.revision,
+    cluster: { ...target.expected, revision: target.revision },
     origin,
     isRangeBusy: false,
   };

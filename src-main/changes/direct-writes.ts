@@ -65,8 +65,7 @@ class DirectRecording implements Recording {
       },
       rows: new Rows(journal.folder),
       unsure: new Set(),
-      clusterId: 0n,
-      revision: 0n,
+      cluster: {},
       origin: null,
       isRangeBusy: false,
     };
@@ -140,7 +139,7 @@ class DirectRecording implements Recording {
     const { entry, journal } = this;
     for (const key of keys) this.#keys.add(key);
     if (entry.change.written === 0) {
-      entry.clusterId = this.client.lineage.clusterId;
+      entry.cluster = this.client.lineage.present;
       journal.add(entry);
     }
     const written = entry.change.written + count;

@@ -4,7 +4,7 @@ import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import type { ListSource } from '../base/list';
 import { EventLoopYielder } from '../base/scheduling/slices';
-import { maskedValue } from '../base/secrets/verdict';
+import { isNamedSecret, maskedValue } from '../base/secrets/verdict';
 import { hexId } from '../etcd/ids';
 import type { Values } from '../values/values';
 import { readKey } from './cluster/lookup';
@@ -87,9 +87,7 @@ export async function shownRows(
 
 /** A value that is secret by its old name stays hidden when it is renamed. */
 function secretName({ key, from }: Row, value: Uint8Array): Uint8Array {
-  return new Uint8Array(
-    from && maskedValue(key, value) === null && maskedValue(from.key, value) !== null ? from.key : key,
-  );
+  return new Uint8Array(from && isNamedSecret(from.key, value) ? from.key : key);
 }
 
 /** A previous value that is not kept is read from the cluster. */

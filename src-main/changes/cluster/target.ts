@@ -4,6 +4,11 @@ import type { EtcdClient } from '../../etcd/client/client';
 import type { ExpectedCluster } from '../../etcd/expected-cluster';
 import type { SourceOpener } from '../../sources/source';
 
+/** A cluster and history, and a revision that it has reached. */
+export interface Reached extends ExpectedCluster {
+  readonly revision?: bigint;
+}
+
 /** The connection that a change writes, and the cluster and history that its plan has read. */
 export class Target {
   #expected: ExpectedCluster;
@@ -13,7 +18,7 @@ export class Target {
     readonly connection: ConnectionRef,
     readonly client: EtcdClient,
     readonly sources: SourceOpener,
-    { revision = 0n, ...expected }: ExpectedCluster & { readonly revision?: bigint } = {},
+    { revision = 0n, ...expected }: Reached = {},
   ) {
     this.#expected = expected;
     this.#revision = revision;

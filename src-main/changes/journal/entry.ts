@@ -1,5 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Change } from '@shared/contract/changes';
+import type { Reached } from '../cluster/target';
 import type { Rows } from '../rows/rows';
 
 /** Where a copy or a move takes its keys from. The prefixes are escaped, as shown. */
@@ -19,9 +20,8 @@ export interface JournalEntry {
   rows: Rows | null;
   /** The rows that were sent without an answer. */
   readonly unsure: Set<number>;
-  /** The cluster that was written, 0 when it is unknown, and the revision that it had reached by then. */
-  clusterId: bigint;
-  readonly revision: bigint;
+  /** The cluster that was written. Neither an undo nor the rest goes to another cluster or history. */
+  cluster: Reached;
   readonly origin: Origin | null;
   /** Whether its guard on ranges kept failing, so that it should go on in batches. */
   isRangeBusy: boolean;

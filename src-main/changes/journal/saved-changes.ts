@@ -74,7 +74,7 @@ export class SavedChanges {
   }
 
   /** Saves how far a saved change has come. Never fails: going on does not depend on it. */
-  note({ change, clusterId, revision, origin }: JournalEntry): void {
+  note({ change, cluster: { clusterId = 0n, revision = 0n }, origin }: JournalEntry): void {
     const { id, kind, connection, subject, at, written, total, job, state } = change;
     if (!this.has(id)) return;
     const text = format.text({
@@ -122,8 +122,7 @@ export class SavedChanges {
       change: { ...change, id, state: isExact ? 'incomplete' : 'cutShort', undo: 'earlierRun', undoes: null },
       rows: null,
       unsure: new Set(),
-      clusterId: BigInt(clusterId),
-      revision: BigInt(revision),
+      cluster: { clusterId: BigInt(clusterId), revision: BigInt(revision) },
       origin,
       isRangeBusy: false,
     };

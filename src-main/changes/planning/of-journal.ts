@@ -53,8 +53,8 @@ function held(rows: Rows, { opened }: Planning): Rows {
   return rows;
 }
 
-function begin({ change, clusterId }: JournalEntry, planning: Planning) {
-  const target = planning.targetOf(change.connection, { clusterId });
+function begin({ change, cluster }: JournalEntry, planning: Planning) {
+  const target = planning.targetOf(change.connection, cluster);
   return { target, draft: planning.draftFor(target) };
 }
 

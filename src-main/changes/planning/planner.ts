@@ -1,9 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ChangeKind } from '@shared/contract/changes';
 import type { DisposableStore } from '../../base/lifecycle';
-import type { ExpectedCluster } from '../../etcd/expected-cluster';
 import type { SourceOpener } from '../../sources/source';
-import type { Target } from '../cluster/target';
+import type { Reached, Target } from '../cluster/target';
 import type { JournalEntry, Origin } from '../journal/entry';
 import type { Journal } from '../journal/journal';
 import type { Draft } from './draft';
@@ -15,7 +14,7 @@ export interface Planning {
   readonly signal: AbortSignal;
   /** Disposed of when the rows are complete. */
   readonly opened: DisposableStore;
-  readonly targetOf: (connection: ConnectionRef, bound?: ExpectedCluster & { revision?: bigint }) => Target;
+  readonly targetOf: (connection: ConnectionRef, bound?: Reached) => Target;
   readonly draftFor: (target: Target | null) => Draft;
 }
 

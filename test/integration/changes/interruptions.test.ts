@@ -32,19 +32,22 @@ function onWrites({ client }: ServedChanges, around: <T>(at: number, send: () =>
   });
 }
 
-it.each([5, 100])('a move of %i keys settles writes without an answer, whether they arrived or not', async (count) => {
-  const served = await start(`lost${count}/a/`, numbered(count));
-  onWrites(served, async (at, send) => {
-    if (at === 0) throw unanswered();
-    const answer = await send();
-    if (at === 1) throw unanswered();
-    return answer;
-  });
-  const { change, ...status } = await served.run(move(`lost${count}/a/`, `lost${count}/b/`));
-  expect(status).toMatchObject({ result: { written: count, count: 0 } });
-  await served.undo(change);
-  expect(await read(served.client, `lost${count}/a/`)).toEqual(numbered(count));
-});
+it.each([5, 100])(
+  'a move of %i keys settles writes without an answer, whether they arrived or not',
+  async (count) => {
+    const served = await start(`lost${count}/a/`, numbered(count));
+    onWrites(served, async (at, send) => {
+      if (at === 0) throw unanswered();
+      const answer = await send();
+      if (at === 1) throw unanswered();
+      return answer;
+    });
+    const { change, ...status } = await served.run(move(`lost${count}/a/`, `lost${count}/b/`));
+    expect(status).toMatchObject({ result: { written: count, count: 0 } });
+    await served.undo(change);
+    expect(await read(served.client, `lost${count}/a/`)).toEqual(numbered(count));
+  },
+);
 
 it('batches leave a key that has changed, and going on can take it along', async () => {
   const served = await start('late/a/');
@@ -69,7 +72,9 @@ it('a cancelled change counts exactly, and goes on after a restart from private 
   });
   const { change, state } = await served.run(compare('cancel/a/', 'cancel/b/'));
   expect(state).toBe('cancelled');
-  const written = Object.values(await read(served.client, 'cancel/b/')).filter((text) => text.startsWith('v')).length;
+  const written = Object.values(await read(served.client, 'cancel/b/')).filter((text) =>
+    text.startsWith('v'),
+  ).length;
 
   const saved = join(served.journal.folder, change);
   expect(statSync(saved).mode & 0o077).toBe(0);
@@ -78,7 +83,9 @@ it('a cancelled change counts exactly, and goes on after a restart from private 
     expect(readFileSync(join(saved, name), 'latin1')).not.toContain('previous');
   }
   const next = await forTest(serveChanges(cluster.endpoints, { folder: served.folder }));
-  expect(next.journal.state.value).toMatchObject([{ id: change, state: 'incomplete', written, undo: 'earlierRun' }]);
+  expect(next.journal.state.value).toMatchObject([
+    { id: change, state: 'incomplete', written, undo: 'earlierRun' },
+  ]);
   const rest = await next.run({ kind: 'resume', change, collisions: 'stop' });
   expect(rest).toMatchObject({ result: { written: 100 - written } });
   expect(await read(next.client, 'cancel/b/')).toEqual(KEYS);

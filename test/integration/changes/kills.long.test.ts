@@ -9,7 +9,18 @@ import { deleteRange, range } from '../../../src-main/etcd/calls/kv';
 import { grantLease } from '../../../src-main/etcd/calls/lease';
 import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import type { Task } from '../../support/changes/killed-app';
-import { compare, connection, copy, fill, type Folder, folder, move, numbered, raw, read } from '../../support/changes/requests';
+import {
+  compare,
+  connection,
+  copy,
+  fill,
+  type Folder,
+  folder,
+  move,
+  numbered,
+  raw,
+  read,
+} from '../../support/changes/requests';
 import { serveChanges } from '../../support/changes/served-changes';
 import { bundleEngine } from '../../support/engine-process';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
@@ -53,7 +64,12 @@ const scenarios: Record<string, Scenario> = {
     request(root) {
       const path = join(cluster.data, 'keys.json');
       writeFileSync(path, JSON.stringify(numbered(COUNT, 'imported')));
-      const source = { kind: 'file', file: { path, name: 'keys.json' }, format: 'json', prefix: raw('') } as const;
+      const source = {
+        kind: 'file',
+        file: { path, name: 'keys.json' },
+        format: 'json',
+        prefix: raw(''),
+      } as const;
       return { ...compare('', `${root}a/`), kind: 'import', source };
     },
     expected: under('a/', numbered(COUNT, 'imported')),
@@ -87,44 +103,52 @@ afterAll(async () => {
   await cluster.dispose();
 });
 
-describe.each(Object.entries(scenarios))('%s', { timeout: 120_000 }, (name, { request, expected, isUndone = false }) => {
-  it('goes on by itself when the leader is killed', async () => {
-    const root = `leader/${name}/`;
-    const served = await forTest(serveChanges(cluster.endpoints));
-    await fill(served.client, `${root}a/`, KEYS);
-    const asked = await request(root, served.client);
-    const first = isUndone ? await served.run(asked) : null;
-    const plan = await served.plan(first ? { kind: 'undo', change: first.change, collisions: 'stop' } : asked);
-    const leader = await leaderOf(cluster);
-    const started = await served.changes.apply({ plan: plan.plan });
-    const change = () => served.journal.find(started.change)?.change;
-    await until('some keys are written', () => Boolean(change()?.written), { everyMs: 1 });
-    const killed = leader.kill();
-    expect(change()?.state).toBe('running');
-    await killed;
-    const status = await served.ended(started);
-    leader.start();
-    await cluster.healthy();
-    expect(status).toMatchObject({ result: { written: change()?.total, count: 0 } });
-    expect(await read(served.client, root)).toEqual(expected);
-  });
+describe.each(Object.entries(scenarios))(
+  '%s',
+  { timeout: 120_000 },
+  (name, { request, expected, isUndone = false }) => {
+    it('goes on by itself when the leader is killed', async () => {
+      const root = `leader/${name}/`;
+      const served = await forTest(serveChanges(cluster.endpoints));
+      await fill(served.client, `${root}a/`, KEYS);
+      const asked = await request(root, served.client);
+      const first = isUndone ? await served.run(asked) : null;
+      const plan = await served.plan(
+        first ? { kind: 'undo', change: first.change, collisions: 'stop' } : asked,
+      );
+      const leader = await leaderOf(cluster);
+      const started = await served.changes.apply({ plan: plan.plan });
+      const change = () => served.journal.find(started.change)?.change;
+      await until('some keys are written', () => Boolean(change()?.written), { everyMs: 1 });
+      const killed = leader.kill();
+      expect(change()?.state).toBe('running');
+      await killed;
+      const status = await served.ended(started);
+      leader.start();
+      await cluster.healthy();
+      expect(status).toMatchObject({ result: { written: change()?.total, count: 0 } });
+      expect(await read(served.client, root)).toEqual(expected);
+    });
 
-  it('says what was done when the app is killed, and goes on', async () => {
-    const [root, data] = [`app/${name}/`, mkdtempSync(join(cluster.data, 'app-'))];
-    const { client } = await forTest(serveChanges(cluster.endpoints));
-    await fill(client, `${root}a/`, KEYS);
-    const task: Task = { endpoints: cluster.endpoints, request: await request(root, client), isUndone };
-    writeFileSync(join(data, 'task'), serialize(task));
-    const child = spawn(process.execPath, [app.file, data], { stdio: 'inherit' });
-    expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
+    it('says what was done when the app is killed, and goes on', async () => {
+      const [root, data] = [`app/${name}/`, mkdtempSync(join(cluster.data, 'app-'))];
+      const { client } = await forTest(serveChanges(cluster.endpoints));
+      await fill(client, `${root}a/`, KEYS);
+      const task: Task = { endpoints: cluster.endpoints, request: await request(root, client), isUndone };
+      writeFileSync(join(data, 'task'), serialize(task));
+      const child = spawn(process.execPath, [app.file, data], { stdio: 'inherit' });
+      expect(await once(child, 'exit')).toEqual([null, 'SIGKILL']);
 
-    const served = await forTest(serveChanges(cluster.endpoints, { folder: data }));
-    const [{ id = '', total = 0, state = '' } = {}] = served.journal.state.value;
-    expect(state).toBe('cutShort');
-    const plan = await served.plan({ kind: 'resume', change: id, collisions: 'stop' });
-    expect(plan.counts.equal).toBeGreaterThan(0);
-    expect(served.journal.state.value).toMatchObject([{ state: 'incomplete', written: plan.counts.equal }]);
-    expect(await served.apply(plan)).toMatchObject({ result: { written: total - plan.counts.equal, count: 0 } });
-    expect(await read(client, root)).toEqual(expected);
-  });
-});
+      const served = await forTest(serveChanges(cluster.endpoints, { folder: data }));
+      const [{ id = '', total = 0, state = '' } = {}] = served.journal.state.value;
+      expect(state).toBe('cutShort');
+      const plan = await served.plan({ kind: 'resume', change: id, collisions: 'stop' });
+      expect(plan.counts.equal).toBeGreaterThan(0);
+      expect(served.journal.state.value).toMatchObject([{ state: 'incomplete', written: plan.counts.equal }]);
+      expect(await served.apply(plan)).toMatchObject({
+        result: { written: total - plan.counts.equal, count: 0 },
+      });
+      expect(await read(client, root)).toEqual(expected);
+    });
+  },
+);

@@ -43,23 +43,37 @@ describe.each(scenarioEtcds())('etcd $version', ({ folder: home }) => {
     expect((await plan.next()).writing).toEqual({ kind: 'transaction' });
   });
 
-  it('a nested transaction works for a user, and writes no key that the user may only read', async () => {
-    const { cluster, served: root } = await start();
-    await fill(root.client, '/shared/', numbered(300));
-    await enableAuth(cluster);
-    await cluster.etcdctl(['--user=root:secret', 'role', 'grant-permission', 'alices', '--prefix', 'read', '/shared/']);
-    const served = await forTest(serveChanges(cluster.endpoints, { user: alice }));
-    await copiesAtOnce(served, '/alice/');
-    expect(await served.run({ kind: 'delete', source: folder('/shared/') })).toMatchObject({
-      writing: { kind: 'transaction' },
-      trouble: { failure: { code: 'PERMISSION_DENIED' } },
-    });
-    expect(await read(served.client, '/shared/')).toEqual(numbered(300));
-  });
+  it(
+    'a nested transaction works for a user, and writes no key that the user may only read',
+    { tags: ['long'] },
+    async () => {
+      const { cluster, served: root } = await start();
+      await fill(root.client, '/shared/', numbered(300));
+      await enableAuth(cluster);
+      await cluster.etcdctl([
+        '--user=root:secret',
+        'role',
+        'grant-permission',
+        'alices',
+        '--prefix',
+        'read',
+        '/shared/',
+      ]);
+      const served = await forTest(serveChanges(cluster.endpoints, { user: alice }));
+      await copiesAtOnce(served, '/alice/');
+      expect(await served.run({ kind: 'delete', source: folder('/shared/') })).toMatchObject({
+        writing: { kind: 'transaction' },
+        trouble: { failure: { code: 'PERMISSION_DENIED' } },
+      });
+      expect(await read(served.client, '/shared/')).toEqual(numbered(300));
+    },
+  );
 
   it("a nested transaction works through etcd's proxy", { tags: ['long'] }, async () => {
     const { cluster } = await start();
-    const served = await forTest(serveChanges([`http://${await startProxy(home, 'grpc-proxy', cluster.endpoints)}`]));
+    const served = await forTest(
+      serveChanges([`http://${await startProxy(home, 'grpc-proxy', cluster.endpoints)}`]),
+    );
     await until('the proxy answers', () => range(served.client, { key: raw('x') }));
     await copiesAtOnce(served, '');
     await fill(served.client, 'large/', numbered(40, 'x'.repeat(50_000)), 10);
@@ -78,7 +92,12 @@ describe.each(scenarioEtcds())('etcd $version', ({ folder: home }) => {
         () => true,
       ),
     );
-    await until('the alarm refuses a small write', () => fill(served.client, 'small', { '': '' }).then(() => false, () => true));
+    await until('the alarm refuses a small write', () =>
+      fill(served.client, 'small', { '': '' }).then(
+        () => false,
+        () => true,
+      ),
+    );
     expect(await served.run(copy('a/', 'b/'))).toMatchObject({ trouble: { failure: { code: 'NO_SPACE' } } });
     expect(await read(served.client, 'b/')).toEqual({});
   });
@@ -124,7 +143,9 @@ describe('a nested transaction among other writers', () => {
   it('does not bring back a key that is deleted at the last moment', async () => {
     const served = await start();
     beforeNested(served, () => deleteRange(served.client, { key: raw('a/k000299') }));
-    expect(await served.run(move('a/', 'b/'))).toMatchObject({ result: { written: 299, count: 1, first: 'a/k000299' } });
+    expect(await served.run(move('a/', 'b/'))).toMatchObject({
+      result: { written: 299, count: 1, first: 'a/k000299' },
+    });
     expect(await read(served.client, 'b/')).toEqual(numbered(299));
   });
 

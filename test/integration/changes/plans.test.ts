@@ -3,7 +3,18 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { deleteRange, range } from '../../../src-main/etcd/calls/kv';
 import { grantLease, revokeLease } from '../../../src-main/etcd/calls/lease';
-import { compare, connection, copy, fill, folder, move, numbered, other, raw, read } from '../../support/changes/requests';
+import {
+  compare,
+  connection,
+  copy,
+  fill,
+  folder,
+  move,
+  numbered,
+  other,
+  raw,
+  read,
+} from '../../support/changes/requests';
 import { serveChanges, type ServedChanges } from '../../support/changes/served-changes';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { forTest } from '../../support/for-test';
@@ -31,10 +42,17 @@ it('a comparison shows its rows with secrets masked, and writes only the checked
   expect(plan).toMatchObject({ counts: { new: 1, removed: 1, changed: 2, equal: 1 }, canUndo: true });
   const rows = await served.rows(plan);
   expect(rows.map(({ kind }) => kind)).toEqual(['new', 'removed', 'changed', 'equal', 'changed']);
-  expect(rows[4]).toMatchObject({ before: { preview: { line: 'old' } }, after: { preview: { line: 'new' } } });
+  expect(rows[4]).toMatchObject({
+    before: { preview: { line: 'old' } },
+    after: { preview: { line: 'new' } },
+  });
   expect(JSON.stringify(rows)).not.toMatch(/hunter2|letmein/);
   const values = await served.changes.values({ plan: plan.plan, index: 2 });
-  expect(values.after).toEqual({ value: new Uint8Array(raw('hunter2')), lease: null, masked: expect.any(String) as string });
+  expect(values.after).toEqual({
+    value: new Uint8Array(raw('hunter2')),
+    lease: null,
+    masked: expect.any(String) as string,
+  });
 
   await served.changes.check({ plan: plan.plan, rows: { indexes: [3, 4] }, isChecked: false });
   expect((await plan.next()).checked).toMatchObject({ changed: 1, equal: 0 });
@@ -65,7 +83,10 @@ it('a move that stops at collisions names them and writes nothing', async () => 
   await put('stop/', keys);
   const plan = await served.plan(move('stop/from/', 'stop/to/'));
   expect(plan).toMatchObject({ isStopped: true, counts: { new: 1, collision: 1 } });
-  await expect(served.apply(plan)).rejects.toMatchObject({ code: 'KEYS_COLLIDE', data: { keys: ['stop/to/b'] } });
+  await expect(served.apply(plan)).rejects.toMatchObject({
+    code: 'KEYS_COLLIDE',
+    data: { keys: ['stop/to/b'] },
+  });
   expect(await get('stop/')).toEqual(keys);
 });
 

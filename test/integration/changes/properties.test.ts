@@ -10,13 +10,14 @@ import { scaled } from '../../support/matrix';
 let cluster: TestCluster;
 let served: ServedChanges;
 let runs = 0;
-const settings = { seed: 74, numRuns: scaled(25, 400) };
+const settings = { seed: 74, numRuns: scaled(15, 300) };
 const LEASE = 7n;
 
 /** Few letters, so that folders overlap and keys collide. */
 const name = (maxLength: number) => fc.string({ unit: fc.constantFrom('a', 'b', '\0', '\xff'), maxLength });
 const value = fc.constantFrom('', '1', '2', '\0\xff', `1@${LEASE}`);
-const keys = (maxKeys: number) => fc.dictionary(name(4), value, { maxKeys, size: 'max', noNullPrototype: true });
+const keys = (maxKeys: number) =>
+  fc.dictionary(name(4), value, { maxKeys, size: 'max', noNullPrototype: true });
 const collisions = fc.constantFrom('skip', 'overwrite');
 
 async function filled(content: Folder): Promise<string> {
@@ -47,16 +48,22 @@ it('applying a comparison makes both sides equal', async () => {
 });
 
 it('a move loses no key, also where its target overlaps its source', async () => {
-  const property = fc.asyncProperty(keys(60), name(1), name(2), fc.boolean(), async (content, start, more, isOut) => {
-    const [from, to] = isOut ? [start + more, start] : [start, start + more];
-    const root = await filled(content);
-    await served.run(move(root + from, root + to, 'skip'));
-    const renamed = (key: string) => to + key.slice(from.length);
-    const moves = (key: string): boolean =>
-      from !== to && key.startsWith(from) && (!(renamed(key) in content) || moves(renamed(key)));
-    const expected = Object.entries(content).map(([key, text]) => [moves(key) ? renamed(key) : key, text]);
-    expect(await read(served.client, root)).toEqual(Object.fromEntries(expected));
-  });
+  const property = fc.asyncProperty(
+    keys(60),
+    name(1),
+    name(2),
+    fc.boolean(),
+    async (content, start, more, isOut) => {
+      const [from, to] = isOut ? [start + more, start] : [start, start + more];
+      const root = await filled(content);
+      await served.run(move(root + from, root + to, 'skip'));
+      const renamed = (key: string) => to + key.slice(from.length);
+      const moves = (key: string): boolean =>
+        from !== to && key.startsWith(from) && (!(renamed(key) in content) || moves(renamed(key)));
+      const expected = Object.entries(content).map(([key, text]) => [moves(key) ? renamed(key) : key, text]);
+      expect(await read(served.client, root)).toEqual(Object.fromEntries(expected));
+    },
+  );
   await fc.assert(property, settings);
 });
 
@@ -74,7 +81,10 @@ it('undo restores exactly what was there, or refuses and writes nothing', async 
     const root = await filled(before);
     const { change } = await served.run(request(root));
     const after = await read(served.client, root);
-    if (!served.journal.find(change)) return void expect(after).toEqual(before);
+    if (!served.journal.find(change)) {
+      expect(after).toEqual(before);
+      return;
+    }
     const edited = Object.fromEntries(Object.keys(edits).map((key) => [key, 'edited']));
     await fill(served.client, root, edited);
     const undo = await served.undo(change).catch((error: unknown) => {

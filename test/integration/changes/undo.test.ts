@@ -28,10 +28,15 @@ afterAll(async () => {
 });
 
 it('a delete is undone after a compaction, with its leases, and the undo is undone', async () => {
-  const keys = { ...numbered(200, 'x'.repeat(500)), leased: `1@${(await grantLease(served.client, { ttl: 600 })).id}` };
+  const keys = {
+    ...numbered(200, 'x'.repeat(500)),
+    leased: `1@${(await grantLease(served.client, { ttl: 600 })).id}`,
+  };
   await fill(served.client, 'gone/', keys);
   const { change } = await served.run({ kind: 'delete', source: folder('gone/') });
-  await compact(served.client, { revision: (await range(served.client, { key: raw('x') })).header?.revision ?? 0n });
+  await compact(served.client, {
+    revision: (await range(served.client, { key: raw('x') })).header?.revision ?? 0n,
+  });
   const undo = await served.undo(change);
   expect(await get('gone/')).toEqual(keys);
   expect(undoOf(served, change)).toBe('undone');
@@ -44,7 +49,10 @@ it('a delete is undone after a compaction, with its leases, and the undo is undo
 
 it('saves are undone one after the other, but not out of turn', async () => {
   const [first, second] = [await save('turn/a', '1'), await save('turn/a', '2')];
-  await expect(served.undo(first)).rejects.toMatchObject({ code: 'KEYS_CHANGED', data: { keys: ['turn/a'] } });
+  await expect(served.undo(first)).rejects.toMatchObject({
+    code: 'KEYS_CHANGED',
+    data: { keys: ['turn/a'] },
+  });
   await served.undo(second);
   expect(await get('turn/')).toEqual({ a: '1' });
   await served.undo(first);
@@ -65,7 +73,10 @@ it('an undo refuses when a lease has ended, and a reviewed one does without it',
   await fill(served.client, 'ended/', { a: `1@${id}` });
   const { change } = await served.run({ kind: 'delete', source: folder('ended/') });
   await revokeLease(served.client, id);
-  await expect(served.undo(change)).rejects.toMatchObject({ code: 'LEASE_ENDED', data: { keys: ['ended/a'] } });
+  await expect(served.undo(change)).rejects.toMatchObject({
+    code: 'LEASE_ENDED',
+    data: { keys: ['ended/a'] },
+  });
   await served.run({ kind: 'undo', change, collisions: 'stop' });
   expect(await get('ended/')).toEqual({ a: '1' });
 });
@@ -81,7 +92,12 @@ it('the branch of a transaction that ran is undone, with its ranges and nested p
     ],
     failure: [putOperation({ key: raw('txn/never') })],
   });
-  expect(served.journal.state.value[0]).toMatchObject({ id: change, subject: 'txn/', written: 3, state: 'done' });
+  expect(served.journal.state.value[0]).toMatchObject({
+    id: change,
+    subject: 'txn/',
+    written: 3,
+    state: 'done',
+  });
   await served.undo(change ?? '');
   expect(await get('txn/')).toEqual(keys);
 });
@@ -105,14 +121,21 @@ it('a change beyond the budget says so in its plan, and newer changes push older
 
   const ids = [];
   for (const name of 'abc') ids.push(await save(`budget/${name}`, 'x'.repeat(2000), small));
-  expect([change, ...ids].map((id) => undoOf(small, id))).toEqual([undefined, 'tooLarge', 'possible', 'possible']);
+  expect([change, ...ids].map((id) => undoOf(small, id))).toEqual([
+    undefined,
+    'tooLarge',
+    'possible',
+    'possible',
+  ]);
 });
 
 it('a user who may only write can still save, without undo', async () => {
   const secured = await forTest(startCluster({ size: 1 }));
   await enableAuth(secured);
   await secured.etcdctl(['--user=root:secret', 'role', 'grant-permission', 'alices', 'write', 'inbox']);
-  const alice = await forTest(serveChanges(secured.endpoints, { user: { name: 'alice', password: 'wonder land' } }));
+  const alice = await forTest(
+    serveChanges(secured.endpoints, { user: { name: 'alice', password: 'wonder land' } }),
+  );
   expect(undoOf(alice, await save('inbox', 'x', alice))).toBe('unreadable');
   expect(existsSync(alice.journal.folder)).toBe(false);
 });

@@ -10,7 +10,11 @@ export const other = { kind: 'remote', id: 'other' } as const;
 /** Each character is one byte, so that a text can stand for any bytes. */
 export const raw = (text: string) => Buffer.from(text, 'latin1');
 
-export const folder = (prefix: string): ConnectionSource => ({ kind: 'connection', connection, prefix: raw(prefix) });
+export const folder = (prefix: string): ConnectionSource => ({
+  kind: 'connection',
+  connection,
+  prefix: raw(prefix),
+});
 
 export function move(from: string, to: string, collisions: Collisions = 'stop'): PlanRequest {
   return { kind: 'move', source: folder(from), to: raw(to), collisions };
@@ -30,7 +34,9 @@ export type Folder = Record<string, string>;
 
 /** `count` keys with different values. */
 export function numbered(count: number, value = 'v'): Folder {
-  return Object.fromEntries(Array.from({ length: count }, (_, at) => [`k${String(at).padStart(6, '0')}`, `${value}${at}`]));
+  return Object.fromEntries(
+    Array.from({ length: count }, (_, at) => [`k${String(at).padStart(6, '0')}`, `${value}${at}`]),
+  );
 }
 
 export async function fill(client: EtcdClient, prefix: string, keys: Folder, perTxn = 100): Promise<void> {
@@ -38,7 +44,8 @@ export async function fill(client: EtcdClient, prefix: string, keys: Folder, per
     const [, value = text, lease = '0'] = /^(.*)@(\d+)$/s.exec(text) ?? [];
     return putOperation({ key: raw(prefix + name), value: raw(value), lease: BigInt(lease) });
   });
-  for (let at = 0; at < puts.length; at += perTxn) await txn(client, { success: puts.slice(at, at + perTxn) });
+  for (let at = 0; at < puts.length; at += perTxn)
+    await txn(client, { success: puts.slice(at, at + perTxn) });
 }
 
 const keysIn = async (client: EtcdClient, prefix: string) =>

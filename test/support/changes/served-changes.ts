@@ -35,8 +35,16 @@ export type ServedChanges = Awaited<ReturnType<typeof serveChanges>>;
 
 /** The area of changes without a transport. */
 export async function serveChanges(endpoints: readonly string[], options: Options = {}) {
-  const { user = null, readOnly = false, folder = mkdtempSync(join(tmpdir(), 'quorate-test-changes-')) } = options;
-  const client = new EtcdClient({ endpoints, log, credentials: openCredentials({ user, tls: null, readOnly }) });
+  const {
+    user = null,
+    readOnly = false,
+    folder = mkdtempSync(join(tmpdir(), 'quorate-test-changes-')),
+  } = options;
+  const client = new EtcdClient({
+    endpoints,
+    log,
+    credentials: openCredentials({ user, tls: null, readOnly }),
+  });
   const otherClient = new EtcdClient({ endpoints: options.others ?? [], log });
   const connections = {
     client: (ref: ConnectionRef) => (ref.kind === 'remote' && ref.id === other.id ? otherClient : client),
@@ -46,7 +54,10 @@ export async function serveChanges(endpoints: readonly string[], options: Option
   const journal = new Journal(join(folder, 'changes'), log, options.budget);
   const sources = await Sources.open(join(folder, 'transfer'), connections);
   const values = new Values({ launcher, messageOf: () => null });
-  const area = changesArea({ connections, sources, journal, jobs, commands, values, log }, implementer(log).changes);
+  const area = changesArea(
+    { connections, sources, journal, jobs, commands, values, log },
+    implementer(log).changes,
+  );
   const changes = createRouterClient(area.router, callContext());
   const abort = new AbortController();
   const { signal } = abort;
@@ -88,7 +99,9 @@ export async function serveChanges(endpoints: readonly string[], options: Option
     },
     undo: async (change: string) => ended(await changes.undo({ change })),
     async rows(ready: { plan: string }) {
-      const first = await (await changes.rows.open({ plan: ready.plan, kinds: [...rowKinds] }, { signal })).next();
+      const first = await (
+        await changes.rows.open({ plan: ready.plan, kinds: [...rowKinds] }, { signal })
+      ).next();
       return (await changes.rows.rows({ view: first.done ? '' : first.value.view, from: 0, to: 500 })).rows;
     },
     async dispose() {
