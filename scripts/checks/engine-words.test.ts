@@ -29,6 +29,7 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['[ -r /etc/profile ]', 'a shell’s start-up file'],
   ['for each in /proc/', 'a shell’s start-up file'],
   ['#!/bin/sh', 'a shell’s script'],
+  ['#!/usr/bin/env bash', 'a shell’s script'],
   ['# The endpoints follow the cluster', 'a shell’s script'],
   ['# A snapshot comes from one member', 'a shell’s script'],
   ['# The password of the connection', 'a shell’s script'],
@@ -37,6 +38,8 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['# The link is slow', 'a shell’s script'],
   ['set -g quorate_name ', 'a shell’s start-up file'],
   ['CommandLine like ', 'a query of Windows'],
+  ['value encoding', 'the name of a column in CSV'],
+  ['[masked by Quorate] ', 'a mark in exported files'],
 ]);
 /** What the hosts say outside of a window's page, in each language. */
 const HOST_TEXTS = /^(src-main\/base\/texts\/|src-shared\/story\/en)/;
