@@ -115,7 +115,7 @@ it('gives all hits of a search a lease, and moves them with it', long, async () 
   await choose('Lease');
   await page.getByLabel('Or a new TTL').fill('600');
   await keyboard.press('Enter');
-  await apply('2');
+  await apply('Apply 2');
   await choose('Move');
   await answer('To folder', '/found');
   await apply('Move 2 keys');
