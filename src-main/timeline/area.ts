@@ -2,21 +2,22 @@ import type { LogLine, MomentRow, TimelineSource } from '@shared/contract/timeli
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
+import type { Sources } from '../sources/sources';
 import type { Recordings } from './recordings';
-import { Upload } from './files/upload';
+import { takeUploads } from './files/upload';
 import type { Timelines } from './timelines';
 import { linesOf, type MomentList, momentsOf, type TimedList } from './views';
 
 interface Needs {
   readonly timelines: Timelines;
   readonly recordings: Recordings;
+  readonly sources: Pick<Sources, 'transfers'>;
 }
 
 /** Registers the area of Raft timelines, live and recorded. */
-export function timelineArea({ timelines, recordings }: Needs, os: Implementer['timeline']) {
+export function timelineArea({ timelines, recordings, sources }: Needs, os: Implementer['timeline']) {
   const moments = new ListViews<MomentRow, MomentList>();
   const lines = new ListViews<LogLine, TimedList<LogLine>>();
-  const upload = new Upload();
   const hold = (source: TimelineSource, signal?: AbortSignal) =>
     source.kind === 'recording' ? recordings.hold(source.id, signal) : timelines.hold(source);
   const find = (list: TimedList<unknown>, at: number) => ({ index: Math.max(0, list.countUpTo(at) - 1) });
@@ -45,9 +46,8 @@ export function timelineArea({ timelines, recordings }: Needs, os: Implementer['
     recordings: {
       watch: os.recordings.watch.handler(async ({ signal }) => serveLive(await recordings.list(), signal)),
       save: os.recordings.save.handler(({ input }) => recordings.save(input.connection, input.name)),
-      upload: os.recordings.upload.handler(({ input }) => upload.add(input)),
-      import: os.recordings.import.handler(({ input, signal }) =>
-        recordings.import(upload.take(input.id), signal),
+      import: os.recordings.import.handler(async ({ input, signal }) =>
+        recordings.import(await takeUploads(input.files, sources.transfers), signal),
       ),
       remove: os.recordings.remove.handler(({ input }) => recordings.remove(input.id)),
     },
@@ -55,6 +55,5 @@ export function timelineArea({ timelines, recordings }: Needs, os: Implementer['
   return {
     router,
     retain: (isThere) => timelines.retain(isThere),
-    dispose: () => upload.dispose(),
   } satisfies Area<unknown>;
 }

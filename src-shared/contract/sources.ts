@@ -115,8 +115,8 @@ export const sourcesJobs = {
   },
 } as const;
 
-/** What one call of an upload or a download carries. Bytes. */
-export const FILE_PIECE = 2 ** 20;
+/** What one call of an upload or a download carries. It takes under 20 s at 10 kB/s. Bytes. */
+export const FILE_PIECE = 2 ** 17;
 
 /** Sources of keys, and their export. */
 export const sources = {
@@ -131,13 +131,13 @@ export const sources = {
   /** The first key whose value holds a secret; null when there is none. Reads the values up to that key. */
   findSecret: procedure.input(v.object({ source: connectionSource })).output(v.nullable(bytes)),
   /**
-   * Adds the next piece to a file that a window sends; a null `path` begins one. The engine keeps the latest few
-   * until it ends. KEY_FILE_GONE, DISK_FULL.
+   * Adds the next piece to a file that a window sends; a null `path` begins one. The engine keeps it until
+   * it ends, or until later files need the room. TRANSFER_GONE, DISK_FULL.
    */
   upload: procedure
     .input(v.object({ path: v.nullable(v.string()), bytes }))
     .output(v.object({ path: v.string() })),
-  /** A piece of an export that was made for a download. An empty piece ends it, and deletes the file. KEY_FILE_GONE. */
+  /** A piece of an export that was made for a download. An empty piece ends it, and deletes the file. TRANSFER_GONE. */
   download: procedure.input(v.object({ job: v.string(), offset: count })).output(bytes),
   /** Starts the job that writes a source to a file. The file gets its name only when it is complete. */
   export: procedure.input(exportRequest).output(v.object({ job: v.string() })),

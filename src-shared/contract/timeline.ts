@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import { list, live, procedure } from './base/procedures';
-import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { logLevel } from './logs';
 import { clientSample, count, duration, logText, micros, moment, node, period, term } from './moments';
@@ -141,20 +140,8 @@ export const timeline = {
     save: procedure
       .input(v.object({ connection: connectionRef, name: recordingHead.entries.recording }))
       .output(recording),
-    /** Takes the next bytes of a file to import. The caller chooses `id`; another import replaces this one. IMPORT_REFUSED. */
-    upload: procedure
-      .input(
-        v.object({
-          id: v.string(),
-          file: count,
-          name: recordingHead.entries.recording,
-          offset: count,
-          bytes,
-        }),
-      )
-      .output(v.void()),
-    /** Makes a recording of the files that were uploaded: one recording, or logs of etcd. IMPORT_REFUSED, NOT_TEXT, RECORDING_DAMAGED, FILE_NEWER. */
-    import: procedure.input(ofId).output(recording),
+    /** Makes a recording of files that `sources.upload` took, and deletes them: one recording, or logs of etcd. IMPORT_REFUSED, NOT_TEXT, RECORDING_DAMAGED, FILE_NEWER. */
+    import: procedure.input(v.object({ files: v.array(v.object({ path: v.string(), name: recordingHead.entries.recording })) })).output(recording),
     remove: procedure.input(ofId).output(v.void()),
   },
 };

@@ -32,7 +32,7 @@ export function startExport({ source, target, ...how }: ExportRequest, needs: Ex
       const result = await (source.selection
         ? run()
         : recorded(commands, { connection, area: 'keys', command: getCommand(opened) }, run));
-      if (target.kind === 'download') await sources.transfers.offer(id, path);
+      if (target.kind === 'download') await sources.transfers.keep(id, { path, size: result.bytes });
       return result;
     },
   });

@@ -16,7 +16,14 @@ export async function writePrivateFile(
   const onDisk = <T>(operation: () => Promise<T>) => withFileFailures(path, 'write', operation);
   const handle = await onDisk(() => open(partial, 'wx', PRIVATE_FILE));
   try {
-    for await (const piece of pieces) await onDisk(() => handle.writeFile(piece));
+    let writing = Promise.resolve();
+    for await (const piece of pieces) {
+      await writing;
+      // The next piece is made while this one is written. A failure is thrown at the next `await`.
+      writing = onDisk(() => handle.writeFile(piece));
+      writing.catch(() => undefined);
+    }
+    await writing;
     return await onDisk(async () => {
       const { size } = await handle.stat();
       // Without this, some file systems may keep the rename and lose the content.

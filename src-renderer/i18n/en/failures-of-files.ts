@@ -22,8 +22,6 @@ export default {
     'next-unreadable': 'Choose files, not folders. Copy a log first if etcd still writes to it.',
     mixed: 'One of these files is a recording.',
     'next-mixed': 'Open a recording on its own.',
-    interrupted: 'The import was interrupted, perhaps by one in another window.',
-    'next-interrupted': 'Open the files again.',
   },
   SCHEMA_REFUSED: {
     syntax: '{file} has an error: {detail}.',

@@ -16,7 +16,7 @@ export default {
     what: 'A newer version of Quorate wrote {name}.',
     next: 'Update Quorate, or export the keys again as etcdctl’s JSON.',
   },
-  KEY_FILE_GONE: {
+  TRANSFER_GONE: {
     what: 'Quorate no longer has this file.',
     next: 'Choose the file again, or repeat the export.',
   },

@@ -13,7 +13,7 @@ export const sourceFailures = {
   /** A file in a format that is read whole is beyond the limit. */
   KEY_FILE_TOO_LARGE: v.object({ name: v.string(), limitMib: v.number() }),
   /** The engine no longer keeps an upload, or an export for a download. */
-  KEY_FILE_GONE: v.object({}),
+  TRANSFER_GONE: v.object({}),
   /** The chosen format cannot hold this key or its value. */
   FORMAT_CANNOT_HOLD: v.object({ key: v.string(), reason: v.picklist(unfitReasons) }),
 } as const;

@@ -108,7 +108,6 @@ const single = {
       'too-many-nodes',
       'unreadable',
       'mixed',
-      'interrupted',
     ]),
   }),
   /** The file was damaged, and kept as `aside`; `detail` is the message of the parser or the check. */

@@ -163,7 +163,7 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
     const piece = await sources.transfers.download(job, 0);
     expect(String(piece)).toContain('{"key":"/bob","value":"/bob"}');
     expect(await sources.transfers.download(job, piece.length)).toHaveLength(0);
-    await expect(sources.transfers.download(job, 0)).rejects.toMatchObject({ code: 'KEY_FILE_GONE' });
+    await expect(sources.transfers.download(job, 0)).rejects.toMatchObject({ code: 'TRANSFER_GONE' });
   });
 
   it('an export that fails or is cancelled leaves the earlier file, and nothing else', async () => {

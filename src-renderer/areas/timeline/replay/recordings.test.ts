@@ -6,9 +6,9 @@ import { useRecordings } from './recordings';
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 
 it('a file is sent in parts that a link of 10 kB/s carries in half a minute', async () => {
-  const { upload, import: finish } = fakeEngine.timeline.recordings;
-  upload.mockResolvedValue(undefined);
-  finish.mockRejectedValue({ code: 'IMPORT_REFUSED', data: { why: 'no-json' } });
+  const { upload } = fakeEngine.sources;
+  upload.mockResolvedValue({ path: '/transfer/1' });
+  fakeEngine.timeline.recordings.import.mockRejectedValue({ code: 'IMPORT_REFUSED', data: { why: 'no-json' } });
 
   await useRecordings(createPinia()).open([new File([new Uint8Array(1_600_000)], 'etcd.log')]);
 
@@ -19,7 +19,7 @@ it('a file is sent in parts that a link of 10 kB/s carries in half a minute', as
 });
 
 it('too many lines are refused before any is sent', async () => {
-  const { upload } = fakeEngine.timeline.recordings;
+  const { upload } = fakeEngine.sources;
   upload.mockClear();
   const recordings = useRecordings(createPinia());
 

@@ -4,13 +4,11 @@ import { LineCount, LineDecoder } from '@shared/log-lines';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import { usePendingActions } from '../../../actions/pending-actions';
+import { uploadFile } from '../../../app/upload';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
-import { randomName } from '../../../rpc/wire';
 import { showToast } from '../../../ui/overlays/toast';
 
-/** The bytes of one call. They take under 20 s at 10 kB/s; the engine waits a minute for them. */
-const CHUNK = 2 ** 17;
 /** Counting the lines in this many bytes takes less than a frame. */
 const COUNTED_AT_ONCE = 2 ** 21;
 
@@ -88,17 +86,11 @@ async function send(
   signal: AbortSignal,
   progress: (bytes: number) => void,
 ): Promise<string> {
-  const id = randomName();
-  let offset = 0;
-  for (const [index, file] of files.entries()) {
-    for (let at = 0; at < file.size; at += CHUNK) {
-      const bytes = new Uint8Array(await file.slice(at, at + CHUNK).arrayBuffer());
-      await engine.timeline.recordings.upload(
-        { id, file: index, name: file.name.slice(-200), offset, bytes },
-        { signal },
-      );
-      progress((offset += bytes.length));
-    }
+  let total = 0;
+  const uploads = [];
+  for (const file of files.filter(({ size }) => size > 0)) {
+    const { path } = await uploadFile(file, { signal, sent: (bytes) => progress((total += bytes)) });
+    uploads.push({ path, name: file.name.slice(-200) });
   }
-  return (await engine.timeline.recordings.import({ id }, { signal })).id;
+  return (await engine.timeline.recordings.import({ files: uploads }, { signal })).id;
 }
