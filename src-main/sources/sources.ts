@@ -9,7 +9,7 @@ import { Transfers } from './transfers';
 export class Sources implements SourceOpener, Disposable {
   #findHits: FindHits = () => null;
 
-  private constructor(
+  constructor(
     readonly transfers: Transfers,
     private readonly connections: Pick<Connections, 'client'>,
   ) {}

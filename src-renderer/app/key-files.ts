@@ -1,5 +1,5 @@
 import type { Job } from '@shared/contract/jobs';
-import { type ExportRequest, type ExportTarget, FILE_PIECE, type KeyFile } from '@shared/contract/sources';
+import type { ExportRequest, ExportTarget, KeyFile } from '@shared/contract/sources';
 import { effectScope, watchEffect } from 'vue';
 import { useJobs } from '../jobs/jobs';
 import { titleOf } from '../jobs/words';
@@ -7,6 +7,7 @@ import { engine, engineInfo } from '../rpc/engine';
 import { chooseFile, download } from '../ui/files';
 import { showToast } from '../ui/overlays/toast';
 import { announceFailure } from '../words/announce';
+import { uploadFile } from './upload';
 
 /* Files of keys get to and from the engine by their path where the host has file dialogs, and otherwise in pieces. */
 
@@ -17,17 +18,7 @@ export async function pickKeyFile(title: string): Promise<KeyFile | null> {
     return path === null ? null : { path, name: path.replace(/^.*[/\\]/, '') };
   }
   const file = await chooseFile();
-  return file && keyFileOf(file);
-}
-
-/** Sends a file of the window's machine, such as a dropped one, to the engine. */
-export async function keyFileOf(file: File): Promise<KeyFile> {
-  let path: string | null = null;
-  for (let at = 0; path === null || at < file.size; at += FILE_PIECE) {
-    const bytes = new Uint8Array(await file.slice(at, at + FILE_PIECE).arrayBuffer());
-    ({ path } = await engine.sources.upload({ path, bytes }));
-  }
-  return { path, name: file.name };
+  return file && uploadFile(file);
 }
 
 /**

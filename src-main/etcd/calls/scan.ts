@@ -93,9 +93,8 @@ export async function* scan(
       revision ||= page.header?.revision ?? 0n;
       const last: KeyValue | undefined = page.kvs.at(-1);
       key = page.more && last ? nextKey(last.key) : stop;
-      const tookMs = performance.now() - askedAt;
-      ends.learn(page, limit, tookMs);
-      if (last) ({ limit, room } = sizeAfter(page.kvs, limit, tookMs));
+      ends.learn(page, limit);
+      if (last) ({ limit, room } = sizeAfter(page.kvs, limit, performance.now() - askedAt));
       yield { revision, kvs: page.kvs };
       if (last && (key || whole !== ranges.at(-1)))
         limit = await affordable(Math.min(limit, pageKeys), page.kvs, Math.max(known, count ?? 0, inCluster));
