@@ -26,7 +26,9 @@ export class Transfers {
   /** A path in the folder where nothing is yet. */
   async newPath(): Promise<string> {
     assertFolderIsOurs(this.folder);
-    await withFileFailures(this.folder, 'create', () => mkdir(this.folder, { recursive: true, mode: PRIVATE_FOLDER }));
+    await withFileFailures(this.folder, 'create', () =>
+      mkdir(this.folder, { recursive: true, mode: PRIVATE_FOLDER }),
+    );
     return join(this.folder, randomUUID());
   }
 

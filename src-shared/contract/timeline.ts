@@ -141,7 +141,11 @@ export const timeline = {
       .input(v.object({ connection: connectionRef, name: recordingHead.entries.recording }))
       .output(recording),
     /** Makes a recording of files that `sources.upload` took, and deletes them: one recording, or logs of etcd. IMPORT_REFUSED, NOT_TEXT, RECORDING_DAMAGED, FILE_NEWER. */
-    import: procedure.input(v.object({ files: v.array(v.object({ path: v.string(), name: recordingHead.entries.recording })) })).output(recording),
+    import: procedure
+      .input(
+        v.object({ files: v.array(v.object({ path: v.string(), name: recordingHead.entries.recording })) }),
+      )
+      .output(recording),
     remove: procedure.input(ofId).output(v.void()),
   },
 };

@@ -17,9 +17,11 @@ const keyspaces: Readonly<Record<string, (n: number) => string>> = {
 function costOf(keys: readonly string[], limit: number) {
   const ends = new ScanEnds();
   const cost = { calls: 0, walked: 0 };
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const to = ends.next ? rankOf(keys, Buffer.from(ends.next).toString('latin1')) : keys.length;
-    const kvs = keys.slice(from, Math.min(to, from + limit)).map((key) => ({ key: Buffer.from(key, 'latin1') }));
+    const kvs = keys
+      .slice(from, Math.min(to, from + limit))
+      .map((key) => ({ key: Buffer.from(key, 'latin1') }));
     cost.calls++;
     cost.walked += to - from;
     if (!ends.next && to - from <= limit) return cost;
@@ -43,10 +45,9 @@ describe.each(Object.entries(keyspaces))('a scan of %s', { tags: ['long'] }, (_,
     const keys = Array.from({ length: KEYS }, (_, n) => keyOf(n)).sort();
     for (const limit of [16, 1000, 10_000]) {
       const { calls, walked } = costOf(keys, limit);
-      console.log(_, limit, calls, walked / calls, walked / KEYS);
       expect.soft(calls).toBeLessThan((1.5 * KEYS) / limit + 300);
       // Without guesses, etcd would walk half of all keys for each page.
-      expect.soft(walked / calls).toBeLessThan(KEYS / 10);
+      expect.soft(walked / calls).toBeLessThan(8 * Math.max(limit, 4000));
     }
   });
 });

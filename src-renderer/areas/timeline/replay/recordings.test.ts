@@ -8,7 +8,10 @@ vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engi
 it('a file is sent in parts that a link of 10 kB/s carries in half a minute', async () => {
   const { upload } = fakeEngine.sources;
   upload.mockResolvedValue({ path: '/transfer/1' });
-  fakeEngine.timeline.recordings.import.mockRejectedValue({ code: 'IMPORT_REFUSED', data: { why: 'no-json' } });
+  fakeEngine.timeline.recordings.import.mockRejectedValue({
+    code: 'IMPORT_REFUSED',
+    data: { why: 'no-json' },
+  });
 
   await useRecordings(createPinia()).open([new File([new Uint8Array(1_600_000)], 'etcd.log')]);
 
