@@ -4,13 +4,11 @@ import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
-import { duplicate } from '../../../src-main/keys/contents/duplicate';
-import { rangesOf } from '../../../src-main/keys/folder';
-import { scan } from '../../../src-main/etcd/calls/scan';
 import { leaseSource } from '../../../src-main/leases/source';
 import { findSites } from '../../../src-main/patterns/sites/find';
 import { startCluster } from '../../support/etcd/etcd';
 import type { EtcdNode } from '../../support/etcd/etcd-node';
+import { copyOf, openChanges } from '../../support/keys/opened-changes';
 import { openSearches, outcomeOf } from '../../support/keys/searches';
 import { connection, serveKeys } from '../../support/keys/served-keys';
 import { print, until } from '../measure';
@@ -52,15 +50,15 @@ const cases: Record<string, Case> = {
   /** Into another cluster, because a server's memory grows with whatever is written to it. */
   async duplicate(endpoints, parts) {
     const target = parts.add(clientOf(parts.add(await startCluster({ size: 1 })).endpoints));
-    const [from, { signal }] = [text(FOLDER), new AbortController()];
-    const copy = { from, to: from, signal, progress: () => undefined };
-    return inTree(({ client }) =>
-      duplicate(scan(client, rangesOf({ prefix: from }), { signal, count: KEYS }), target, copy),
-    )(endpoints, parts);
+    return inTree(({ client }) => {
+      const changes = parts.add(openChanges(({ kind }) => (kind === 'local' ? target : client)));
+      return changes.apply(copyOf(FOLDER, FOLDER, connection, { kind: 'local', cluster: 'target' }));
+    })(endpoints, parts);
   },
   'delete.preview': inTree(async ({ keys }) => {
     await keys.contents.peekLeased({ connection, path: text(FOLDER) });
     await keys.contents.countLeased({ connection, path: text(FOLDER) });
+    await keys.fitsUndo({ connection, prefix: text(FOLDER) });
   }),
   patterns: inTree(({ client }) => findSites(client, new AbortController().signal)),
   leases: inTree(({ client }) =>
@@ -72,11 +70,7 @@ const cases: Record<string, Case> = {
   ),
 };
 
-const duplicateInPlace = inTree(async ({ keys, jobs }) => {
-  const place = (path: string) => ({ connection, path: text(path) });
-  const { job } = await keys.contents.duplicate({ from: place(FOLDER), to: place('/copy/') });
-  await until(() => !jobs.isRunning(job) || null, WITHIN_MS);
-});
+const duplicateInPlace = inTree(({ changes }) => changes.apply(copyOf(FOLDER, '/copy/', connection)));
 
 /**
  * Measures etcd's peak memory while the values of 400 tiny keys and 600 of 1 MB are read. Each case restarts the server and opens
