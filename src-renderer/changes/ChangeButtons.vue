@@ -8,11 +8,12 @@ import { reviewRest, reviewUndo } from './review';
 
 /** What can still be done with one of the user's changes: undo it, or go on with it. Each opens the review. */
 const { id, size = 'sm' } = defineProps<{ id: string; size?: ButtonSize | undefined }>();
+const emit = defineEmits<{ opened: [] }>();
 const journal = useJournal();
 const change = computed(() => journal.find(id));
 
 function open(review: (change: string) => void): void {
-  journal.isShown = false;
+  emit('opened');
   review(id);
 }
 </script>

@@ -1,9 +1,8 @@
 <script setup lang="ts">
 import type { JobOf } from '@shared/contract/jobs';
 import { t } from '../i18n/text';
-import { changeTitle } from '../jobs/change-words';
 import JobProgress from '../jobs/JobProgress.vue';
-import { troubleOf } from '../jobs/words';
+import { titleOf, troubleOf } from '../jobs/words';
 import UiBanner from '../ui/UiBanner.vue';
 import UiFailure from '../ui/UiFailure.vue';
 
@@ -17,8 +16,8 @@ defineProps<{ job: JobOf<'applyChange'> }>();
     <p class="text-xs text-ink-faint">{{ t('changes.review.background') }}</p>
   </template>
   <template v-else-if="job.status.state === 'failed'">
-    <p class="font-medium break-words">{{ changeTitle(job) }}</p>
+    <p class="font-medium break-words">{{ titleOf(job) }}</p>
     <UiFailure :error="troubleOf(job.status.trouble)" />
   </template>
-  <UiBanner v-else tone="warn" :title="changeTitle(job)" />
+  <UiBanner v-else tone="warn" :title="titleOf(job)" />
 </template>

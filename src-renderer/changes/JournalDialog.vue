@@ -46,7 +46,7 @@ const forget = ({ id }: Change) => engine.changes.forget({ change: id }).catch(a
           </p>
         </div>
         <p v-if="whyNot(change)" class="max-w-52 text-right text-xs text-ink-faint">{{ whyNot(change) }}</p>
-        <ChangeButtons :id="change.id" />
+        <ChangeButtons :id="change.id" @opened="journal.isShown = false" />
         <UiIconButton
           size="sm"
           :icon="X"

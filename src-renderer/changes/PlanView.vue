@@ -17,7 +17,7 @@ import { formatNumber } from '../words/format';
 import type { Place } from './places';
 import type { Rows } from './plan';
 import PlanRows from './PlanRows.vue';
-import { countOf, type Filter, rowWord, wordText } from './row-kinds';
+import { countOf, type Filter, rowWord } from './row-kinds';
 import RowValues from './RowValues.vue';
 
 /** A plan's counts as filters, its rows, and the values of one row. While the plan is not current, the slot takes their place. */
@@ -31,14 +31,17 @@ const { plan, isCurrent, request, asksCollisions, from, to } = defineProps<{
 }>();
 const emit = defineEmits<{ check: [rows: Rows, isChecked: boolean]; collisions: [choice: Collisions] }>();
 
-const nameOf = (kind: RowKind) => wordText(rowWord(kind, request.kind, plan.kind));
+function nameOf(kind: RowKind, count = 1): string {
+  const word = rowWord(kind, request.kind, plan.kind);
+  return t(`changes.row.${word}`, {}, count);
+}
 const filters = computed(() => {
   const kinds = rowKinds.filter((kind) => plan.counts[kind] > 0);
   const several: readonly Filter[] = kinds.filter((kind) => kind !== 'equal').length > 1 ? ['all'] : [];
   return [...several, ...kinds].map((value) => ({
     value,
     label: t('changes.review.filter', {
-      name: value === 'all' ? t('changes.review.all') : nameOf(value),
+      name: value === 'all' ? t('changes.review.all') : nameOf(value, plan.counts[value]),
       n: formatNumber(countOf(plan.counts, value)),
     }),
   }));

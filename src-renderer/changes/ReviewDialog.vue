@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { ArrowLeftRight, ArrowRight } from '@lucide/vue';
+import { toText } from '@shared/bytes';
 import type { Collisions } from '@shared/contract/changes';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { isShortcut } from '../actions/shortcut';
-import { nameOf } from '../connection/choice';
+import { isSameConnection, nameOf } from '../connection/choice';
 import { connectionName } from '../connection/connection-name';
 import KubernetesWarning from '../connection/KubernetesWarning.vue';
 import { t } from '../i18n/text';
@@ -12,7 +13,7 @@ import UiButton from '../ui/buttons/UiButton.vue';
 import UiTextInput from '../ui/form/UiTextInput.vue';
 import UiDialog from '../ui/overlays/UiDialog.vue';
 import UiFailure from '../ui/UiFailure.vue';
-import { formatClock, formatNumber, shortened } from '../words/format';
+import { formatClock, formatNumber, shortened, shortenedToEnd } from '../words/format';
 import { useApplying } from './applying';
 import ChangeButtons from './ChangeButtons.vue';
 import ChangeOutcome from './ChangeOutcome.vue';
@@ -39,8 +40,18 @@ const places = computed(() =>
 );
 const target = computed(() => (places.value.to?.kind === 'connection' ? places.value.to.connection : null));
 const name = computed(() => (target.value ? connectionName(target.value) : ''));
-const touched = computed(() => touchedBy(request.value));
 const reversed = computed(() => (review.instead ? null : swapped(request.value)));
+/** Between two folders of one cluster, its name would not tell which side is written. */
+const written = computed(() => {
+  const cluster = shortened(name.value, 40);
+  const { from, to } = places.value;
+  const isWithin =
+    reversed.value && from?.kind === 'connection' && isSameConnection(from.connection, target.value);
+  return isWithin && to
+    ? t('changes.apply.folder', { prefix: shortenedToEnd(toText(to.prefix), 24), name: cluster })
+    : cluster;
+});
+const touched = computed(() => touchedBy(request.value));
 
 const typed = ref('');
 function planAgain(next = request.value): void {
@@ -183,7 +194,7 @@ watch(
           :disabled="!canApply"
           @click="confirm"
         >
-          {{ review.instead?.label ?? applyText(latest, shortened(name, 40)) }}
+          {{ review.instead?.label ?? applyText(latest, written) }}
         </UiButton>
       </div>
     </template>

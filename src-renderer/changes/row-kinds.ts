@@ -5,7 +5,6 @@ import {
   type RowKind,
   rowKinds,
 } from '@shared/contract/changes';
-import { t } from '../i18n/text';
 
 /** `all` is every row that differs. */
 export type Filter = RowKind | 'all';
@@ -19,7 +18,7 @@ export function countOf(counts: RowCounts, filter: Filter): number {
 }
 
 /** What a kind of row is called in this plan. */
-export type RowWord = RowKind | 'moved' | 'done' | 'conflict';
+type RowWord = RowKind | 'moved' | 'done' | 'conflict';
 
 export function rowWord(kind: RowKind, request: PlanRequest['kind'], change: ChangeKind): RowWord {
   if (kind === 'new' && change === 'move') return 'moved';
@@ -28,8 +27,6 @@ export function rowWord(kind: RowKind, request: PlanRequest['kind'], change: Cha
   if (kind === 'collision' && request !== 'move' && request !== 'copy') return 'conflict';
   return kind;
 }
-
-export const wordText = (word: RowWord): string => t(`changes.row.${word}`);
 
 export const INKS: Readonly<Record<RowKind, string>> = {
   new: 'text-ok',

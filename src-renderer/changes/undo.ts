@@ -2,9 +2,9 @@ import type { JobOf } from '@shared/contract/jobs';
 import { connectionName } from '../connection/connection-name';
 import { failureSentence } from '../i18n/failure-text';
 import { t } from '../i18n/text';
-import { changeTitle, whereText } from '../jobs/change-words';
+import { whereText } from '../jobs/change-words';
 import { useJobs } from '../jobs/jobs';
-import { troubleOf } from '../jobs/words';
+import { titleOf, troubleOf } from '../jobs/words';
 import { engine } from '../rpc/engine';
 import { failureOf } from '../rpc/failure';
 import { showToast, type Toast } from '../ui/overlays/toast';
@@ -30,7 +30,7 @@ export function isComplete({ status }: JobOf<'applyChange'>): boolean {
 /** Says how a job ended, and offers Undo, or the list in which it can go on. */
 export function announceEnd(job: JobOf<'applyChange'>): void {
   const { about, status, connection } = job;
-  const title = changeTitle(job);
+  const title = titleOf(job);
   const where = connection ? whereText(about, connectionName(connection)) : undefined;
   const journal = useJournal();
   if (isComplete(job)) {

@@ -77,6 +77,6 @@ registerCommands(() => [
         </span>
       </button>
     </template>
-    <JobsPanel v-slot="{ job }"><slot :job="job" /></JobsPanel>
+    <JobsPanel v-slot="{ job }"><slot :job="job" :close="() => (open = false)" /></JobsPanel>
   </UiPopover>
 </template>

@@ -6,6 +6,11 @@ import { t } from '../i18n/text';
 import { withMarks } from '../values/key-text';
 import { formatNumber, shortenedToEnd } from '../words/format';
 
+/** A write without an answer may have happened. After a restart, any failure may have been one. */
+const MAY_HAVE_WRITTEN = ['OUTCOME_UNKNOWN', 'FAILED_EARLIER', 'CUT_SHORT'];
+/** The sentences of these failures are shown beside the title. */
+const SAYS_NOTHING_WAS_WRITTEN = ['KEYS_CHANGED', 'LEASE_ENDED', 'RANGE_BUSY'];
+
 /** What a change of keys is doing, or how it ended and how many keys it wrote. */
 export function changeTitle({ about, status, progress }: JobOf<'applyChange'>): string {
   const doing = t(`jobs.change.doing.${about.action}`, {}, about.total);
@@ -17,21 +22,13 @@ export function changeTitle({ about, status, progress }: JobOf<'applyChange'>): 
   }
   const done = progress?.done ?? 0;
   const ending = isCutShort(status) ? 'cutShort' : status.state;
+  const ended = t(`jobs.kind.applyChange.${ending}`, { doing });
+  const code =
+    status.state === 'failed' && status.trouble.kind === 'failure' ? status.trouble.failure.code : null;
+  if (done === 0 && code !== null && SAYS_NOTHING_WAS_WRITTEN.includes(code)) return ended;
   const named = { done: formatNumber(done), total: formatNumber(about.total) };
-  const reached = mayHaveWrittenMore(status)
-    ? t('jobs.change.atLeast', named, done)
-    : t('jobs.change.exactly', named, done);
-  return inTurn([t(`jobs.kind.applyChange.${ending}`, { doing }), reached]);
-}
-
-/** A write without an answer may have happened. After a restart, any failure may have been one. */
-function mayHaveWrittenMore(status: JobOf<'applyChange'>['status']): boolean {
-  if (status.state !== 'failed') return false;
-  const { trouble } = status;
-  return (
-    trouble.kind === 'bug' ||
-    ['OUTCOME_UNKNOWN', 'FAILED_EARLIER', 'CUT_SHORT'].includes(trouble.failure.code)
-  );
+  const isExact = status.state === 'cancelled' || (code !== null && !MAY_HAVE_WRITTEN.includes(code));
+  return inTurn([ended, t(isExact ? 'jobs.change.exactly' : 'jobs.change.atLeast', named, done)]);
 }
 
 /** Which keys a change wrote, and in which connection. */

@@ -30,11 +30,11 @@ export default {
     new: 'New',
     changed: 'Changed',
     removed: 'Removed',
-    collision: 'Collision',
+    collision: 'Collision | Collisions',
     equal: 'Equal',
     moved: 'Moved',
     done: 'Done',
-    conflict: 'Conflict',
+    conflict: 'Conflict | Conflicts',
   },
   collisions: {
     label: 'What to do with them',
@@ -58,6 +58,7 @@ export default {
   },
   apply: {
     any: 'Apply {n} to {name}',
+    folder: '{prefix} in {name}',
     delete: 'Delete {n} key from {name} | Delete {n} keys from {name}',
     move: 'Move {n} key in {name} | Move {n} keys in {name}',
     copy: 'Copy {n} key to {name} | Copy {n} keys to {name}',
@@ -110,6 +111,6 @@ export default {
     forget: 'Remove from this list, without undoing it',
     incomplete: '{doing} is not complete: {written} written',
     cutShort: '{doing} was cut short: at least {written} written',
-    when: '{what}, at {time}',
+    when: '{what} · {time}',
   },
 };

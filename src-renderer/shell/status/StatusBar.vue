@@ -151,8 +151,8 @@ const db = computed(() => {
     <span v-else-if="connection.ready">{{ t('shell.status.none') }}</span>
     <span class="ml-auto flex items-center gap-3">
       <JournalStatus />
-      <JobsStatus v-slot="{ job }">
-        <ChangeButtons v-if="job.kind === 'applyChange'" :id="job.about.change" />
+      <JobsStatus v-slot="{ job, close }">
+        <ChangeButtons v-if="job.kind === 'applyChange'" :id="job.about.change" @opened="close" />
       </JobsStatus>
       <span v-if="transportState === 'lost'" class="font-medium text-warn">
         {{
