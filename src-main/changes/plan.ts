@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { PlanRequest, PlanState, RowKind, Writing } from '@shared/contract/changes';
 import { causeText, errorText, Failure, failureOf, isFailure } from '../base/failure';
@@ -52,6 +53,8 @@ export class Plan implements Disposable {
     private readonly request: PlanRequest,
     private readonly needs: PlanNeeds,
   ) {
+    // Each call that is under way listens to it.
+    setMaxListeners(0, this.#abort.signal);
     this.rows = new Rows(needs.journal.folder);
     this.#work = this.#plan().catch((error: unknown) => this.#fail(error));
   }

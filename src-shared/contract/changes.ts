@@ -69,7 +69,7 @@ export const planRequest = v.variant('kind', [
   v.object({ kind: v.literal('lease'), source: connectionSource, lease: v.nullable(leaseId) }),
   /**
    * Makes the target equal to the source. With `remove`, keys that only the target has are deleted; a selection of the
-   * source limits that too, and under another prefix it deletes nothing. `restore` also brings back the source's leases. Otherwise each key keeps its lease.
+   * source limits that too, but a search or a filter deletes nothing under another prefix. `restore` also brings back the source's leases. Otherwise each key keeps its lease.
    */
   v.object({
     kind: v.picklist(['import', 'compare', 'restore']),

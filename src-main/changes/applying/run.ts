@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
 import { range, txn } from '../../etcd/calls/kv';
@@ -42,6 +43,8 @@ export class Run {
     private readonly unsure: Set<number>,
     private readonly report: RunReport,
   ) {
+    // Each call that is under way listens to it.
+    setMaxListeners(0, report.signal);
     this.#key = new Uint8Array(rows.at(0).key);
   }
 

@@ -12,6 +12,7 @@ import type { Target } from '../cluster/target';
 import type { Origin } from '../journal/entry';
 import { previousOf } from '../rows/row';
 import type { Wanted } from './draft';
+import { movedSelection } from './moved-selection';
 import { lookedUp, merged, type Pair, renaming } from './pairs';
 import type { Planned, Planning } from './planner';
 
@@ -107,10 +108,11 @@ export async function planSync(
   const source = opened.add(await sources.open(request.source, signal));
   const target = planning.targetOf(connection);
   const draft = planning.draftFor(target);
-  const selection = request.source.kind === 'connection' ? request.source.selection : undefined;
+  const picked = request.source.kind === 'connection' ? request.source.selection : undefined;
+  const selection = picked && movedSelection(picked, source.prefix, prefix);
   let pages: AsyncIterable<Pair[]>;
   let { isPartial } = factsOf(source);
-  if (request.remove && (!selection || bytesEqual(prefix, source.prefix))) {
+  if (request.remove && selection !== null) {
     const present = opened.add(
       await sources.open({ kind: 'connection', connection, prefix, selection }, signal),
     );

@@ -11,6 +11,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { Failure } from '../../base/failure';
 import { fileFailure, withFileFailures } from '../../base/files/file-failure';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/files/modes';
 import type { Row } from './row';
@@ -116,13 +117,14 @@ export class Spool {
     const { start, bytes } = this.#window;
     if (offset >= start && offset + length <= start + bytes.length)
       return bytes.subarray(offset - start, offset - start + length);
-    if (this.#file === null) throw new Error('The spool is closed.');
+    if (this.#file === null) throw new Failure('CHANGE_GONE', {});
     // The window begins at a whole block, so that reading backwards is as quick as reading forwards.
     const from = offset - (offset % BLOCK);
     const window = Buffer.allocUnsafeSlow(Math.max(2 * BLOCK, offset + length - from));
     const read = readSync(this.#file, window, 0, window.length, from);
     this.#window = { start: from, bytes: window.subarray(0, read) };
-    if (from + read < offset + length) throw new Error(`${this.#path} ends in the middle of a row.`);
+    if (from + read < offset + length)
+      throw new Failure('FILE_UNUSABLE', { path: this.#path, code: 'EIO', detail: 'EOF' });
     return window.subarray(offset - from, offset - from + length);
   }
 }

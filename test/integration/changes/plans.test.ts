@@ -63,6 +63,15 @@ it('a comparison shows its rows with secrets masked, and writes only the checked
   expect(served.commands.entries.at(-1)?.start).not.toContain('hunter2');
 });
 
+it('a comparison of a selection removes keys only within that selection', async () => {
+  await put('picked/a/', { own: '1', $schema: 'a' });
+  await put('picked/b/', { extra: '2', $schema: 'b' });
+  const except = { keys: [raw('picked/a/$schema')], folders: [] };
+  const selection = { kind: 'listed' as const, keys: [], folders: [raw('picked/')], except };
+  await served.run({ ...compare('picked/a/', 'picked/b/'), source: { ...folder('picked/a/'), selection } });
+  expect(await get('picked/b/')).toEqual({ own: '1', $schema: 'b' });
+});
+
 it('a secret stays hidden when it is renamed to a harmless name', async () => {
   await put('hidden/', { password: 'hunter2' });
   const plan = await served.plan(move('hidden/password', 'hidden/note'));
