@@ -1,4 +1,14 @@
+import type { Implementer } from '../rpc/implementer';
+import { type Needs, runTransaction } from './run';
+import { readTransaction } from './text/read';
+import { transactionText } from './text/write';
+
 /** Registers the area of transactions. */
-export function txnArea() {
-  return { router: {} };
+export function txnArea(needs: Needs, os: Implementer['txn']) {
+  const router = {
+    fromText: os.fromText.handler(({ input }) => readTransaction(input.text)),
+    toText: os.toText.handler(({ input }) => ({ text: transactionText(input.transaction) })),
+    run: os.run.handler(({ input, signal }) => runTransaction(needs, input, signal)),
+  };
+  return { router };
 }
