@@ -1,6 +1,24 @@
-import type { KeyAction } from '../view/subject';
+import { GitFork } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
+import { t } from '../../../i18n/text';
+import { useKeys } from '../view/store';
+import { ALL_KEYS, type KeyAction } from '../view/subject';
 
-/** The actions that open the transaction builder. */
+const TxnDialog = defineAsyncComponent(() => import('./TxnDialog.vue'));
+
+/** The action that opens the transaction builder. It does not count as a write, because a transaction may only read. */
 export function useTxnActions(): readonly KeyAction[] {
-  return [];
+  const keys = useKeys();
+  return [
+    {
+      id: 'transaction',
+      title: () => t('txn.action'),
+      forAll: t('txn.action'),
+      hint: () => t('txn.hint'),
+      icon: GitFork,
+      section: 'new',
+      applies: (subject) => subject === ALL_KEYS,
+      run: () => keys.openDialog(TxnDialog),
+    },
+  ];
 }
