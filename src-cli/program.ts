@@ -4,6 +4,7 @@ import { addCompletion } from './completion/definition';
 import { addDrill } from './drill/definition';
 import { addExplain } from './explain/definition';
 import { newProgram, parse } from './frame/parse';
+import { addKeyCommands } from './keys/definitions';
 import { addOpen } from './open/definition';
 import { addServe } from './serve/definition';
 import { texts } from './texts/index';
@@ -24,6 +25,7 @@ export function runProgram(args: readonly string[]): Promise<number> {
   addOpen(program);
   addServe(program);
   addClusterCommands(program);
+  addKeyCommands(program);
   program.commandsGroup(texts.groups.failures);
   addDrill(program);
   addExplain(program);

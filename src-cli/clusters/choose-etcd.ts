@@ -1,19 +1,17 @@
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import type { Job, JobsState } from '@shared/contract/jobs';
 import type { Cluster } from '@shared/contract/local';
 import type { ToolchainState } from '@shared/contract/toolchain';
 import { isVersion, isVersionOrMinor } from '@shared/etcd/versions';
 import { withHome } from '../../src-main/base/files/typed-path';
 import type { EngineClient } from '../../src-main/control/client';
-import { failureText } from '../../src-renderer/i18n/failure-text';
-import { amountText, leftText, stepText, titleOf } from '../../src-renderer/jobs/words';
 import { failureOf } from '../../src-renderer/rpc/failure';
 import { compareTexts } from '../../src-renderer/words/format';
 import type { Invocation } from '../frame/action';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
-import { current, until } from './live';
+import { errorOf, followJob } from './follow-job';
+import { current } from './live';
 
 const words = texts.clusters.up;
 
@@ -81,36 +79,11 @@ export async function obtainEtcd(
   return download(engine, chosen.download, invocation);
 }
 
-async function download(
-  engine: EngineClient,
-  version: string,
-  { output, signal }: Invocation,
-): Promise<string> {
+async function download(engine: EngineClient, version: string, invocation: Invocation): Promise<string> {
   const { job } = await engine.toolchain.download({ version });
-  const own = ({ jobs }: JobsState) => jobs.find(({ id }) => id === job);
-  const hasEnded = (state: JobsState) => {
-    const now = own(state);
-    if (now?.status.state !== 'running') return true;
-    output.progress(progressOf(now));
-    return false;
-  };
-  const ended = await until((options) => engine.jobs.watch({}, options), hasEnded, signal).then(
-    own,
-    async (error: unknown) => {
-      await engine.jobs.cancel({ job });
-      throw error;
-    },
-  );
-  if (ended?.kind === 'installEtcd' && ended.status.state === 'done') return ended.status.result.path;
-  if (ended?.status.state !== 'failed') throw new CommandError('CANCELLED', words.cancelled);
-  const { trouble } = ended.status;
-  if (trouble.kind === 'bug') throw new Error(trouble.detail);
-  const { what, next } = failureText(trouble.failure);
-  throw new CommandError(trouble.failure.code, what, `${next}\n${words.orPath}`);
-}
-
-function progressOf(job: Job): string {
-  const { kind, step, progress } = job;
-  const figures = progress ? [amountText(progress), leftText(progress)] : [];
-  return [step ? stepText(kind, step) : titleOf(job), ...figures].filter(Boolean).join(' · ');
+  const ended = await followJob(engine, job, invocation);
+  if (ended.kind === 'installEtcd' && ended.status.state === 'done') return ended.status.result.path;
+  invocation.signal.throwIfAborted();
+  if (ended.status.state !== 'failed') throw new CommandError('CANCELLED', words.cancelled);
+  throw errorOf(ended.status.trouble, words.orPath);
 }

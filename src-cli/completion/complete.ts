@@ -8,8 +8,8 @@ export interface Candidate {
   readonly about?: string;
 }
 
-/** The values of an argument or option, by its name, such as `node`. */
-type Names = (name: string) => Promise<readonly string[]>;
+/** The values of an argument or option, by its name, such as `node`, and its command's. */
+type Names = (name: string, command: string) => Promise<readonly string[]>;
 
 /** The command that the shells' scripts call with the words up to the cursor. */
 export function completeIn(program: Command): Run<object> {
@@ -35,7 +35,7 @@ export async function candidates(
   );
   const help = command.createHelp();
   const valuesOf = async (of: Option | Argument | undefined): Promise<readonly Candidate[]> =>
-    of ? (of.argChoices ?? (await names(of.name()))).map((word) => ({ word })) : [];
+    of ? (of.argChoices ?? (await names(of.name(), command.name()))).map((word) => ({ word })) : [];
   let all: readonly Candidate[];
   if (option) all = await valuesOf(option);
   else if (start.startsWith('-'))

@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { exportFormats, importFormats } from '@shared/contract/key-formats';
 import * as v from 'valibot';
 import { dataFolderPath } from '../../src-main/base/files/data-folder-path';
 import { builtIn } from '../../src-main/drills/built-in';
@@ -11,7 +12,8 @@ const cluster = v.object({ ...named.entries, nodes: v.array(named) });
 const connections = v.object({ connections: v.array(named) });
 
 /** The values of the argument or option with this name; none if any value will do. */
-export async function namesOf(name: string): Promise<readonly string[]> {
+export async function namesOf(name: string, command: string): Promise<readonly string[]> {
+  if (name === 'format') return command === 'export' ? exportFormats : importFormats;
   if (name === 'drill') return [...builtIn.keys()];
   if (name === 'name') return (await clusters()).map(nameOf);
   if (name === 'node')

@@ -1,11 +1,13 @@
 import { clusters } from './en-clusters';
 import { drill } from './en-drill';
 import { open, serve } from './en-hosts';
+import { keys } from './en-keys';
 
 /** The command's texts in English: each other language has the same names. */
 export const en = {
   clusters,
   drill,
+  keys,
   open,
   serve,
 

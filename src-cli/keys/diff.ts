@@ -1,0 +1,97 @@
+import { isUtf8 } from 'node:buffer';
+import { toText } from '@shared/bytes';
+import type { PlanRow, RowValues } from '@shared/contract/changes';
+import type { KeyFile, KeySource } from '@shared/contract/sources';
+import type { EngineClient } from '../../src-main/control/client';
+import { formatBytes } from '../../src-renderer/words/format';
+import { type Reach, withConnections } from '../clusters/with-connection';
+import type { Invocation, Run } from '../frame/action';
+import { CommandError, FINDING, FINE } from '../frame/exit';
+import { texts } from '../texts/index';
+import { inputFile } from './files';
+import { type PrefixPlace, readPlace } from './place';
+import { countsOf, DIFFERENCES, differencesIn, differingRows, makePlan, SIGNS } from './plan';
+import { alignedFile, connectionSource, type FileOptions, fileSource } from './sources';
+import { changedLines } from './value-lines';
+
+const words = texts.keys;
+
+interface DiffOptions extends FileOptions {
+  readonly keysOnly?: boolean;
+  readonly showSecrets?: boolean;
+}
+
+/** Rows whose values are fetched at the same time. */
+const AT_ONCE = 16;
+
+export const diff: Run<DiffOptions> = async (invocation) => {
+  const { args, options, output, signal } = invocation;
+  const [a, b] = await sidesOf(args, invocation);
+  return withConnections(invocation, async (engine, reach) => {
+    const before = await sourceOf(a, b, engine, reach, invocation);
+    const after = await sourceOf(b, a, engine, reach, invocation);
+    const plan = await makePlan(engine, { kind: 'diff', before, after }, invocation);
+    const valuesOf = async ({ index }: PlanRow) =>
+      options.keysOnly ? null : engine.changes.values({ plan: plan.plan, index }, { signal });
+    for await (const rows of differingRows(engine, plan, signal))
+      for (let from = 0; from < rows.length; from += AT_ONCE) {
+        const some = rows.slice(from, from + AT_ONCE);
+        const values = await Promise.all(some.map(valuesOf));
+        for (const [at, row] of some.entries()) print(row, values[at] ?? null, invocation);
+      }
+    const counts = countsOf(plan);
+    if (output.isJson) output.json(counts);
+    else output.note(words.counts(counts));
+    return differencesIn(plan) === 0 ? FINE : FINDING;
+  });
+};
+
+type Side = PrefixPlace | KeyFile;
+
+async function sidesOf([a = '', b = '']: readonly string[], invocation: Invocation): Promise<[Side, Side]> {
+  if (a === '-' && b === '-') throw new CommandError('USAGE', words.stdinTwice);
+  const sideOf = async (typed: string) => {
+    const place = readPlace(typed);
+    return place.kind === 'file' ? inputFile(place.path, invocation) : place;
+  };
+  return [await sideOf(a), await sideOf(b)];
+}
+
+async function sourceOf(
+  side: Side,
+  other: Side,
+  engine: EngineClient,
+  reach: Reach,
+  invocation: Invocation<DiffOptions>,
+): Promise<KeySource> {
+  if ('prefix' in side) return (await connectionSource(reach, side)).source;
+  // Two files are compared by the whole names of their keys.
+  if (!('prefix' in other)) return fileSource(engine, side, invocation);
+  return alignedFile(engine, side, other.prefix, invocation);
+}
+
+function print(row: PlanRow, values: RowValues | null, { options, output }: Invocation<DiffOptions>): void {
+  const [kind, key] = [DIFFERENCES[row.kind], toText(row.key)];
+  const maskOf = (side: 'before' | 'after') => (options.showSecrets ? undefined : values?.[side]?.masked);
+  const isMasked = (maskOf('before') ?? maskOf('after')) !== undefined;
+  if (output.isJson) {
+    const escaped = (side: 'before' | 'after') => {
+      const value = values?.[side]?.value;
+      return maskOf(side) ?? (value ? toText(value) : null);
+    };
+    output.json({ kind, key, ...(values && { before: escaped('before'), after: escaped('after'), isMasked }) });
+    return;
+  }
+  output.line(`${SIGNS[kind]} ${key}`);
+  if (!values) return;
+  const readable = (side: 'before' | 'after') => {
+    const value = values[side]?.value;
+    if (!value) return null;
+    if (isUtf8(value)) return maskOf(side) ?? Buffer.from(value).toString();
+    return words.binary(formatBytes(value.length), row[side]?.preview?.line ?? '');
+  };
+  const [before, after] = [readable('before'), readable('after')];
+  const unseen = isMasked ? words.hiddenDifference : words.binaryDifference;
+  const lines = before === after ? [unseen] : changedLines(before, after);
+  output.line(lines.map((line) => `    ${line}`).join('\n'));
+}

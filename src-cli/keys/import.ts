@@ -1,0 +1,45 @@
+import type { FileSource } from '@shared/contract/sources';
+import type { EngineClient } from '../../src-main/control/client';
+import type { Invocation, Run } from '../frame/action';
+import { CommandError } from '../frame/exit';
+import { texts } from '../texts/index';
+import { inputFile } from './files';
+import { type PrefixPlace, prefixPlace } from './place';
+import { alignedFile, connectionSource, fileSource, prefixOfFile } from './sources';
+import { writeKeys, type WriteOptions } from './write';
+
+const words = texts.keys;
+
+export const importKeys: Run<WriteOptions & { readonly prefix?: string }> = (invocation) => {
+  const { args, options } = invocation;
+  return importFrom(args[0] ?? '', options.prefix === undefined ? null : prefixPlace(options.prefix), invocation);
+};
+
+/** Writes the keys of a file under a prefix. Without one, they keep their names. */
+export async function importFrom(
+  path: string,
+  to: PrefixPlace | null,
+  invocation: Invocation<WriteOptions>,
+): Promise<number> {
+  const file = await inputFile(path, invocation);
+  return writeKeys(invocation, async (engine, reach) => {
+    const source = to
+      ? await alignedFile(engine, file, to.prefix, invocation)
+      : await inPlace(engine, await fileSource(engine, file, invocation), invocation);
+    const place = to ?? { kind: 'prefix', cluster: null, prefix: source.prefix };
+    const { source: target, name } = await connectionSource(reach, place);
+    return { request: { kind: 'import', source, target, remove: invocation.options.prune ?? false }, name };
+  });
+}
+
+/** `--prune` must know the prefix that the file stands for. */
+async function inPlace(
+  engine: EngineClient,
+  source: FileSource,
+  invocation: Invocation<WriteOptions>,
+): Promise<FileSource> {
+  if (!invocation.options.prune) return source;
+  const prefix = await prefixOfFile(engine, source, null, invocation);
+  if (!prefix) throw new CommandError('USAGE', words.pruneWhere(source.file.name), words.pruneWhereNext);
+  return { ...source, prefix };
+}
