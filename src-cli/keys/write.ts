@@ -34,11 +34,11 @@ export function writeKeys(invocation: Invocation<WriteOptions>, describe: Descri
     const counts = countsOf(plan);
     if (options.dryRun) {
       await listRows(engine, plan, invocation);
-      await output.result({ ...counts, written: 0 }, () => words.counts(counts));
+      await output.result({ ...counts, written: 0, skipped: 0 }, () => words.counts(counts));
       return FINE;
     }
     if (differencesIn(plan) === 0) {
-      await output.result({ ...counts, written: 0 }, () => words.nothingToWrite(name));
+      await output.result({ ...counts, written: 0, skipped: 0 }, () => words.nothingToWrite(name));
       return FINE;
     }
     // A read-only connection gets no question: the engine refuses it.
