@@ -88,7 +88,7 @@ function print(row: PlanRow, values: RowValues | null, { options, output }: Invo
     const value = values[side]?.value;
     if (!value) return null;
     if (isUtf8(value)) return maskOf(side) ?? Buffer.from(value).toString();
-    return words.binary(formatBytes(value.length), row[side]?.preview?.line ?? '');
+    return words.binary(formatBytes(value.length));
   };
   const [before, after] = [readable('before'), readable('after')];
   const unseen = isMasked ? words.hiddenDifference : words.binaryDifference;

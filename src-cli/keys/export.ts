@@ -1,6 +1,6 @@
 import { extname } from 'node:path';
 import { toText } from '@shared/bytes';
-import { type ExportFormat, exportFormats } from '@shared/contract/key-formats';
+import { type ExportFormat, exportFormats, extensions } from '@shared/contract/key-formats';
 import type { ConnectionSource, ExportRequest } from '@shared/contract/sources';
 import { type EngineClient, withEngine } from '../../src-main/control/client';
 import { errorOf, followJob } from '../clusters/follow-job';
@@ -21,13 +21,11 @@ export interface ExportOptions extends FileOptions {
   readonly secrets?: ExportRequest['secrets'];
 }
 
-const BY_EXTENSION: Readonly<Record<string, ExportFormat>> = {
-  '.yaml': 'yaml',
-  '.yml': 'yaml',
-  '.json': 'json',
-  '.csv': 'csv',
-  '.sh': 'script',
-};
+/** The first format that has the file's extension, or else our own. */
+function formatOfName(path: string): ExportFormat {
+  const extension = extname(path).slice(1).toLowerCase().replace('yml', 'yaml');
+  return exportFormats.find((format) => extensions[format] === extension) ?? 'quorate';
+}
 
 export const exportKeys: Run<ExportOptions> = (invocation) => {
   const { args, options } = invocation;
@@ -41,7 +39,7 @@ export async function exportTo(
   invocation: Invocation<ExportOptions>,
 ): Promise<number> {
   const { options, output } = invocation;
-  const format = formatAmong(exportFormats, options) ?? BY_EXTENSION[extname(path).toLowerCase()] ?? 'quorate';
+  const format = formatAmong(exportFormats, options) ?? formatOfName(path);
   const file = await outputFile(path, invocation);
   const { count, bytes, masked, revision, only } = await withConnections(
     invocation,

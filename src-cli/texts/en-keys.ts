@@ -104,7 +104,7 @@ After an interruption, run the same command again. It writes only what is missin
 
   counts: ({ added, changed, removed, equal }: Counts) =>
     `${number(added)} added, ${number(changed)} changed, ${number(removed)} removed, ${number(equal)} equal`,
-  binary: (size: string, start: string) => `(${size}, not text) ${start}`,
+  binary: (size: string) => `(${size}, not text)`,
   hiddenDifference: '(a secret differs; --show-secrets prints it)',
   binaryDifference: '(bytes that are not text differ; --json prints them)',
 
