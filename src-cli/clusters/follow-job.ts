@@ -7,7 +7,11 @@ import { CommandError } from '../frame/exit';
 import { current, until } from './live';
 
 /** Shows a job's progress, and returns the job when it has ended. An interruption cancels it, and returns it as it is then. */
-export async function followJob(engine: EngineClient, id: string, { output, signal }: Invocation): Promise<Job> {
+export async function followJob(
+  engine: EngineClient,
+  id: string,
+  { output, signal }: Invocation,
+): Promise<Job> {
   const jobs = (options: { signal: AbortSignal }) => engine.jobs.watch({}, options);
   let latest: Job | undefined;
   const hasEnded = (state: JobsState) => {

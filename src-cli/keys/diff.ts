@@ -1,9 +1,7 @@
-import { isUtf8 } from 'node:buffer';
 import { toText } from '@shared/bytes';
-import type { PlanRow, RowValues } from '@shared/contract/changes';
+import type { PlanRow } from '@shared/contract/changes';
 import type { KeyFile, KeySource } from '@shared/contract/sources';
 import type { EngineClient } from '../../src-main/control/client';
-import { formatBytes } from '../../src-renderer/words/format';
 import { type Reach, withConnections } from '../clusters/with-connection';
 import type { Invocation, Run } from '../frame/action';
 import { CommandError, FINDING, FINE } from '../frame/exit';
@@ -11,6 +9,7 @@ import { texts } from '../texts/index';
 import { inputFile } from './files';
 import { type PrefixPlace, readPlace } from './place';
 import { countsOf, DIFFERENCES, differencesIn, differingRows, makePlan, SIGNS } from './plan';
+import { type ShownValue, valueShower } from './shown-value';
 import { alignedFile, connectionSource, type FileOptions, fileSource } from './sources';
 import { changedLines } from './value-lines';
 
@@ -20,6 +19,8 @@ interface DiffOptions extends FileOptions {
   readonly keysOnly?: boolean;
   readonly showSecrets?: boolean;
 }
+
+type Values = Record<'before' | 'after', ShownValue | null>;
 
 /** Rows whose values are fetched at the same time. */
 const AT_ONCE = 16;
@@ -31,8 +32,14 @@ export const diff: Run<DiffOptions> = async (invocation) => {
     const before = await sourceOf(a, b, engine, reach, invocation);
     const after = await sourceOf(b, a, engine, reach, invocation);
     const plan = await makePlan(engine, { kind: 'diff', before, after }, invocation);
-    const valuesOf = async ({ index }: PlanRow) =>
-      options.keysOnly ? null : engine.changes.values({ plan: plan.plan, index }, { signal });
+    const showsSecrets = options.showSecrets ?? false;
+    const showBefore = valueShower(engine, before, showsSecrets);
+    const showAfter = valueShower(engine, after, showsSecrets);
+    const valuesOf = async ({ index, key }: PlanRow): Promise<Values | null> => {
+      if (options.keysOnly) return null;
+      const values = await engine.changes.values({ plan: plan.plan, index }, { signal });
+      return { before: await showBefore(key, values.before), after: await showAfter(key, values.after) };
+    };
     for await (const rows of differingRows(engine, plan, signal))
       for (let from = 0; from < rows.length; from += AT_ONCE) {
         const some = rows.slice(from, from + AT_ONCE);
@@ -70,28 +77,19 @@ async function sourceOf(
   return alignedFile(engine, side, other.prefix, invocation);
 }
 
-function print(row: PlanRow, values: RowValues | null, { options, output }: Invocation<DiffOptions>): void {
+function print(row: PlanRow, values: Values | null, { output }: Invocation): void {
   const [kind, key] = [DIFFERENCES[row.kind], toText(row.key)];
-  const maskOf = (side: 'before' | 'after') => (options.showSecrets ? undefined : values?.[side]?.masked);
-  const isMasked = (maskOf('before') ?? maskOf('after')) !== undefined;
+  const { before, after } = values ?? {};
+  const isMasked = [before, after].some((side) => side?.isMasked);
   if (output.isJson) {
-    const escaped = (side: 'before' | 'after') => {
-      const value = values?.[side]?.value;
-      return maskOf(side) ?? (value ? toText(value) : null);
-    };
-    output.json({ kind, key, ...(values && { before: escaped('before'), after: escaped('after'), isMasked }) });
+    const escaped = { before: before?.escaped ?? null, after: after?.escaped ?? null, isMasked };
+    output.json({ kind, key, ...(values && escaped) });
     return;
   }
   output.line(`${SIGNS[kind]} ${key}`);
   if (!values) return;
-  const readable = (side: 'before' | 'after') => {
-    const value = values[side]?.value;
-    if (!value) return null;
-    if (isUtf8(value)) return maskOf(side) ?? Buffer.from(value).toString();
-    return words.binary(formatBytes(value.length));
-  };
-  const [before, after] = [readable('before'), readable('after')];
   const unseen = isMasked ? words.hiddenDifference : words.binaryDifference;
-  const lines = before === after ? [unseen] : changedLines(before, after);
+  const lines =
+    before?.text === after?.text ? [unseen] : changedLines(before?.text ?? null, after?.text ?? null);
   output.line(lines.map((line) => `    ${line}`).join('\n'));
 }

@@ -33,7 +33,8 @@ export async function inputFile(path: string, invocation: Invocation): Promise<K
   const kind = await kindOf(path);
   if (kind === 'missing') throw new CommandError('NO_FILE', words.noFile(path), words.nameAFile);
   if (kind === 'file') return { path: await realpath(path), name: basename(path) };
-  if (path === '-' && process.stdin.isTTY) throw new CommandError('USAGE', words.nothingPiped, words.nameAFile);
+  if (path === '-' && process.stdin.isTTY)
+    throw new CommandError('USAGE', words.nothingPiped, words.nameAFile);
   const file = { path: await temporaryPath(invocation), name: path === '-' ? words.stdin : path };
   const input = path === '-' ? process.stdin : createReadStream(path);
   await pipeline(input, createWriteStream(file.path), { signal: invocation.signal });

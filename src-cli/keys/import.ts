@@ -12,7 +12,11 @@ const words = texts.keys;
 
 export const importKeys: Run<WriteOptions & { readonly prefix?: string }> = (invocation) => {
   const { args, options } = invocation;
-  return importFrom(args[0] ?? '', options.prefix === undefined ? null : prefixPlace(options.prefix), invocation);
+  return importFrom(
+    args[0] ?? '',
+    options.prefix === undefined ? null : prefixPlace(options.prefix),
+    invocation,
+  );
 };
 
 /** Writes the keys of a file under a prefix. Without one, they keep their names. */

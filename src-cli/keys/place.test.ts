@@ -22,9 +22,12 @@ it.each([
   ]);
 });
 
-it.each(['-', 'app.jsonl', '/tmp/App.YML', '.env', './dump', '../a:b', 'C:\\dump'])('%j is a file', (path) => {
-  expect(read(path)).toEqual({ kind: 'file', path });
-});
+it.each(['-', 'app.jsonl', '/tmp/App.YML', '.env', './dump', '../a:b', 'C:\\dump'])(
+  '%j is a file',
+  (path) => {
+    expect(read(path)).toEqual({ kind: 'file', path });
+  },
+);
 
 it('a prefix that also names a file must say which it is', () => {
   expect(() => read('/tmp/dump')).toThrow('could be a prefix or the file');

@@ -25,7 +25,10 @@ export interface Named {
   readonly name: string;
 }
 
-export async function connectionSource(reach: Reach, { cluster, prefix, revision }: PrefixPlace): Promise<Named> {
+export async function connectionSource(
+  reach: Reach,
+  { cluster, prefix, revision }: PrefixPlace,
+): Promise<Named> {
   const { connection, choice } = await reach(cluster);
   if (choice.cluster) refuseStopped(choice.cluster);
   return {
@@ -37,7 +40,8 @@ export async function connectionSource(reach: Reach, { cluster, prefix, revision
 /** The format that `--format` names; undefined without that option. */
 export function formatAmong<T extends string>(formats: readonly T[], { format }: FileOptions): T | undefined {
   const found = formats.find((each) => each === format);
-  if (format !== undefined && !found) throw new CommandError('USAGE', words.badFormat(format), words.formats(formats));
+  if (format !== undefined && !found)
+    throw new CommandError('USAGE', words.badFormat(format), words.formats(formats));
   return found;
 }
 
@@ -54,7 +58,8 @@ export async function fileSource(
   output.progress(words.reading(file.name));
   const format =
     formatAmong(importFormats, options) ?? (await engine.sources.recognise({ file }, { signal })).format;
-  if (!format) throw new CommandError('FORMAT_UNKNOWN', words.unrecognised(file.name), words.formats(importFormats));
+  if (!format)
+    throw new CommandError('FORMAT_UNKNOWN', words.unrecognised(file.name), words.formats(importFormats));
   return { kind: 'file', file, format, prefix: readPrefix(options.from ?? ''), ...formatOptionsOf(options) };
 }
 

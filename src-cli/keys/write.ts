@@ -54,7 +54,11 @@ export function writeKeys(invocation: Invocation<WriteOptions>, describe: Descri
 
 const lineOf = (kind: keyof typeof SIGNS, key: string) => `${SIGNS[kind]} ${key}`;
 
-async function listRows(engine: EngineClient, plan: ReadyPlan, { output, signal }: Invocation): Promise<void> {
+async function listRows(
+  engine: EngineClient,
+  plan: ReadyPlan,
+  { output, signal }: Invocation,
+): Promise<void> {
   for await (const rows of differingRows(engine, plan, signal))
     for (const row of rows) {
       const [kind, key] = [DIFFERENCES[row.kind], toText(row.key)];
@@ -70,7 +74,9 @@ async function confirm(engine: EngineClient, plan: ReadyPlan, name: string, invo
     for (const { kind, key } of rows) output.note(lineOf(DIFFERENCES[kind], toText(key)));
   if (total > SHOWN) output.note(words.more(total - SHOWN));
   output.note(words.counts(countsOf(plan)));
-  output.note(plan.writing?.kind === 'batches' ? words.inBatches(plan.writing.batches) : words.inOneTransaction);
+  output.note(
+    plan.writing?.kind === 'batches' ? words.inBatches(plan.writing.batches) : words.inOneTransaction,
+  );
   if (!(await askYes(words.askToWrite(total, name), invocation)))
     throw new CommandError('NOT_CONFIRMED', words.declined);
 }

@@ -85,7 +85,8 @@ After an interruption, run the same command again. It writes only what is missin
   pastTarget: 'An earlier revision cannot be written.',
   pastTargetNext: 'Leave out the revision of the target. Write an @ in a prefix as \\x40.',
   notForFile: (flag: string) => `${flag} does not apply when the target is a file.`,
-  pruneWhere: (name: string) => `“${name}” names no prefix, so --prune would delete all other keys of the cluster.`,
+  pruneWhere: (name: string) =>
+    `“${name}” names no prefix, so --prune would delete all other keys of the cluster.`,
   pruneWhereNext: 'Name the prefix with --prefix. For all keys, give --prefix "".',
   place: (cluster: string, prefix: string) => (prefix === '' ? cluster : `${cluster}:${prefix}`),
 
@@ -110,7 +111,8 @@ After an interruption, run the same command again. It writes only what is missin
 
   more: (count: number) => `… and ${number(count)} more; --dry-run lists all`,
   inOneTransaction: 'It is written in one transaction.',
-  inBatches: (batches: number) => `It is written in ${number(batches)} batches, so readers can see a part of it.`,
+  inBatches: (batches: number) =>
+    `It is written in ${number(batches)} batches, so readers can see a part of it.`,
   askToWrite: (count: number, place: string) => `Write ${counted(count)} to ${place}? [y/N] `,
   needsYes: 'Nothing was written, because there is no terminal to ask on.',
   needsYesNext: 'Give --yes to write, or --dry-run to see the changes.',

@@ -4,7 +4,11 @@ import type { Committed } from '../changes/writer';
 import type { Compare, Operation } from '../etcd/calls/kv';
 import type { ResponseOp } from '../etcd/gen/kv_pb';
 
-export type Send = (request: { compare: Compare[]; success: Operation[]; failure: Operation[] }) => Promise<Committed>;
+export type Send = (request: {
+  compare: Compare[];
+  success: Operation[];
+  failure: Operation[];
+}) => Promise<Committed>;
 
 interface Request {
   readonly compare: readonly Compare[];

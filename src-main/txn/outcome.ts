@@ -48,5 +48,12 @@ export async function shown(
     return { count, rows, isCut: kvs.length > rows.length || (more && !hasItsLimit) };
   });
   const { branch, held, change } = decision;
-  return { kind: 'done', branch, held, change, revision: String(revision), results: await Promise.all(results) };
+  return {
+    kind: 'done',
+    branch,
+    held,
+    change,
+    revision: String(revision),
+    results: await Promise.all(results),
+  };
 }

@@ -46,7 +46,8 @@ async function run(
   if (!isWriting) return shown(request, await runReads(client, transaction, reading), values);
 
   const noUndo = await whyNoUndo(client, transaction, reading);
-  const needsConsent = noUndo !== null || placed(transaction).some(({ operation }) => deletesRange(operation));
+  const needsConsent =
+    noUndo !== null || placed(transaction).some(({ operation }) => deletesRange(operation));
   const hasConsent = confirmed !== undefined && (noUndo === null || confirmed.noUndo !== null);
   if (needsConsent && !hasConsent) {
     const deletions = await deletionsOf(client, transaction, reading);

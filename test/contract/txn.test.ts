@@ -25,7 +25,15 @@ const client = () => createRouterClient(engine.router);
 
 beforeAll(async () => {
   [folder, cluster] = await Promise.all([mkdtemp(join(tmpdir(), 'quorate-txn-')), startCluster({ size: 1 })]);
-  const host = { kind: 'serve', version: '1', openFolder: null, pickFile: null, launcher, terminal: false, secrets: null } as const;
+  const host = {
+    kind: 'serve',
+    version: '1',
+    openFolder: null,
+    pickFile: null,
+    launcher,
+    terminal: false,
+    secrets: null,
+  } as const;
   const settings = new SettingsStore(folder, silentLog);
   engine = await startEngine({ dataFolder: folder, settings, host, log: silentLog, path: '' });
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
@@ -56,7 +64,9 @@ async function run(text: string, confirmed?: RunRequest['confirmed']): Promise<R
 /** The rows of each operation, as `key=value`. */
 function rowsOf(result: RunResult): string[][] {
   assert(result.kind === 'done', result.kind);
-  return result.results.map(({ rows }) => rows.map(({ key, preview }) => `${toText(key)}=${preview?.line ?? ''}`));
+  return result.results.map(({ rows }) =>
+    rows.map(({ key, preview }) => `${toText(key)}=${preview?.line ?? ''}`),
+  );
 }
 
 it('etcdctl does the same with a text as Quorate, and with the text that Quorate writes', async () => {
@@ -67,7 +77,10 @@ it('etcdctl does the same with a text as Quorate, and with the text that Quorate
     'put /same/else 1\n\n',
   ].join('\n');
   const byEtcdctl = (input: string) =>
-    execFileSync(join(cluster.folder, 'etcdctl'), [`--endpoints=${cluster.endpoints.join()}`, 'txn'], { input, env: cleanEnv() });
+    execFileSync(join(cluster.folder, 'etcdctl'), [`--endpoints=${cluster.endpoints.join()}`, 'txn'], {
+      input,
+      env: cleanEnv(),
+    });
   const after = async (act: () => unknown) => {
     await cluster.etcdctl(['del', '--prefix', '/same/']);
     await put({ '/same/a': '1', '/same/k': 'kept', '/same/y': '2', '/same/z': '3' });
@@ -83,7 +96,8 @@ it('etcdctl does the same with a text as Quorate, and with the text that Quorate
 
 it('tells which comparison failed, although the else branch then makes it hold', async () => {
   await put({ '/which/a': '1', '/which/b': '2' });
-  const text = 'val("/which/a") = "1"\nval("/which/b") = "3"\n\nget /which/a\n\nput /which/b 3\nget /which/ --prefix';
+  const text =
+    'val("/which/a") = "1"\nval("/which/b") = "3"\n\nget /which/a\n\nput /which/b 3\nget /which/ --prefix';
   const failed = await run(text);
   expect(failed).toMatchObject({ branch: 'failure', held: [true, false] });
   expect(rowsOf(failed)).toEqual([['/which/b=2'], ['/which/a=1', '/which/b=3']]);
@@ -100,8 +114,12 @@ it('a get takes its flags, and hides secrets', async () => {
   const before = await run('etcdctl put /get/a new');
   assert(before.kind === 'done');
   expect(rowsOf(await run('etcdctl get /get/ --prefix'))).toEqual([['/get/a=new', '/get/password=••••••••']]);
-  expect(rowsOf(await run(`etcdctl get /get/a --rev ${Number(before.revision) - 1}`))).toEqual([['/get/a=old']]);
-  expect(rowsOf(await run('etcdctl get /get/ --prefix --order=DESCEND --limit=1 --keys-only'))).toEqual([['/get/password=']]);
+  expect(rowsOf(await run(`etcdctl get /get/a --rev ${Number(before.revision) - 1}`))).toEqual([
+    ['/get/a=old'],
+  ]);
+  expect(rowsOf(await run('etcdctl get /get/ --prefix --order=DESCEND --limit=1 --keys-only'))).toEqual([
+    ['/get/password='],
+  ]);
 });
 
 it('a delete of a range says what it will delete, and can be undone', async () => {
@@ -109,7 +127,9 @@ it('a delete of a range says what it will delete, and can be undone', async () =
   const before = await stored('/del/');
   const question = await run('etcdctl del --prefix /del/');
   assert(question.kind === 'confirm');
-  expect(question.deletions.map(({ count, keys }) => [count, keys.map(toText)])).toEqual([[2, ['/del/a', '/del/b']]]);
+  expect(question.deletions.map(({ count, keys }) => [count, keys.map(toText)])).toEqual([
+    [2, ['/del/a', '/del/b']],
+  ]);
   expect(await stored('/del/')).toBe(before);
 
   const done = await run('etcdctl del --prefix /del/', question.confirmation);
@@ -125,10 +145,16 @@ it('a large range is read in part, is not loaded whole, and is deleted only afte
   expect(listed).toMatchObject({ results: [{ count: 11_000, isCut: true }] });
   expect(rowsOf(listed)[0]).toHaveLength(1000);
   for (const text of ['get /large/ --prefix --sort-by=MODIFY', 'get /large/ --prefix\nput a b'])
-    expect(await run(text)).toEqual({ kind: 'flawed', flaw: { branch: 'success', index: 0, reason: 'large' } });
+    expect(await run(text)).toEqual({
+      kind: 'flawed',
+      flaw: { branch: 'success', index: 0, reason: 'large' },
+    });
 
   const question = await run('del --prefix /large/', { noUndo: null });
   assert(question.kind === 'confirm');
   expect(question.confirmation.noUndo).toBe('large');
-  expect(await run('del --prefix /large/', question.confirmation)).toMatchObject({ change: null, results: [{ count: 11_000 }] });
+  expect(await run('del --prefix /large/', question.confirmation)).toMatchObject({
+    change: null,
+    results: [{ count: 11_000 }],
+  });
 });

@@ -60,7 +60,8 @@ it.each([
 });
 
 it('any key and value survive the text, and the shell line of the log', () => {
-  const bytes = (min: number, minLength: number) => fc.uint8Array({ min, minLength }).map((each) => Buffer.from(each));
+  const bytes = (min: number, minLength: number) =>
+    fc.uint8Array({ min, minLength }).map((each) => Buffer.from(each));
   const putOf = (key: Buffer, value: Buffer): Transaction => ({
     comparisons: [],
     success: [{ kind: 'put', key, value, lease: 'ffffffffffffffff' }],

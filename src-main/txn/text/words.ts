@@ -17,7 +17,9 @@ const ESCAPE = /(\\(?:x[\da-fA-F]{2}|[0-3][0-7]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8}
 
 /** The bytes of what stands between the quotes of a Go string, or of a shell's `$'…'`. */
 function unescaped(inside: string): Buffer {
-  return Buffer.concat(inside.split(ESCAPE).map((part, at) => (at % 2 ? escapedBytes(part) : Buffer.from(part))));
+  return Buffer.concat(
+    inside.split(ESCAPE).map((part, at) => (at % 2 ? escapedBytes(part) : Buffer.from(part))),
+  );
 }
 
 function escapedBytes(escape: string): Buffer {
@@ -87,7 +89,7 @@ function txnWordAt(line: string, at: number): Piece {
 /** The words of one command, as bash splits them. Refuses what only a shell can do: variables, pipes and further commands. */
 export function shellWords(command: string): Buffer[] {
   const words: Buffer[][] = [];
-  for (let at = 0, isInWord = false; at < command.length; ) {
+  for (let at = 0, isInWord = false; at < command.length;) {
     const gap = matchAt(isInWord ? /[ \t]+|\\\n/y : /[ \t]+|\\\n|#.*/y, command, at);
     if (gap === '') {
       const { bytes, end } = shellPieceAt(command, at);

@@ -19,7 +19,10 @@ it('a copy that Ctrl+C interrupts says so, and the same command writes the rest'
   expect(code).toBe(130);
   expect(stderr).toMatch(/^Stopped after at least [\d,]+ of 100,000 keys\.\nRun the same command again/);
 
-  const { equal, written } = JSON.parse((await quorate(...args, '--json')).stdout) as { equal: number; written: number };
+  const { equal, written } = JSON.parse((await quorate(...args, '--json')).stdout) as {
+    equal: number;
+    written: number;
+  };
   expect(equal).toBeGreaterThan(0);
   expect(equal + written).toBe(100_000);
   expect((await quorate('diff', '/from/', '/to/')).code).toBe(0);

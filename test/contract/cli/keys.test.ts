@@ -1,5 +1,6 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runCli } from '../../support/cli';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
@@ -14,14 +15,18 @@ beforeAll(async () => {
 afterAll(() => cluster.dispose());
 
 const put = (pairs: Record<string, string>) => putAll(cluster.endpoints[0] ?? '', Object.entries(pairs));
-const stored = async (prefix: string) => (await cluster.etcdctl(['get', '--prefix', prefix])).replaceAll('\n', ' ').trim();
+const stored = async (prefix: string) =>
+  (await cluster.etcdctl(['get', '--prefix', prefix])).replaceAll('\n', ' ').trim();
 const user = () => shellUser(undefined, { ETCDCTL_ENDPOINTS: cluster.endpoints.join() });
 
 it('a script exports a prefix, sees how it has changed, and brings it back', async () => {
   const { quorate } = await user();
   const file = join(cluster.data, 'app.jsonl');
   await put({ '/app/a': '1', '/app/b': '2', '/app/password': 'old' });
-  expect(await quorate('export', '/app/', '-o', file, '--secrets', 'include')).toMatchObject({ code: 0, stderr: '' });
+  expect(await quorate('export', '/app/', '-o', file, '--secrets', 'include')).toMatchObject({
+    code: 0,
+    stderr: '',
+  });
   expect((await stat(file)).mode & 0o077).toBe(0);
 
   await put({ '/app/b': '3', '/app/c': '4', '/app/password': 'new' });
@@ -78,7 +83,9 @@ it('keys are copied to another cluster, and back from an earlier revision', { ta
   const { quorate } = await user();
   await put({ '/copy/a': '1' });
   const file = join(cluster.data, 'copy.yaml');
-  const { revision } = JSON.parse((await quorate('copy', '/copy/', file, '--json')).stdout) as { revision: string };
+  const { revision } = JSON.parse((await quorate('copy', '/copy/', file, '--json')).stdout) as {
+    revision: string;
+  };
   expect(await readFile(file, 'utf8')).toContain('a:');
   await put({ '/copy/a': '2', '/copy/b': '3' });
   await quorate('up', '--name', 'other', '--nodes', '1');
@@ -88,6 +95,15 @@ it('keys are copied to another cluster, and back from an earlier revision', { ta
   expect((await quorate('diff', file, file)).code).toBe(0);
   await quorate('copy', `/copy/@${revision}`, '/copy/', '--prune', '--yes');
   expect(await stored('/copy/')).toBe('/copy/a 1');
+});
+
+it('a diff decodes a binary value, and hides the secret in it', { tags: ['long'] }, async () => {
+  const { quorate } = await user();
+  await putAll(cluster.endpoints[0] ?? '', [['/zipped/a', gzipSync('{"port":80,"password":"hunter2"}')]]);
+  const diff = async (...flags: string[]) => (await quorate('diff', '/none/', '/zipped/', ...flags)).stdout;
+  expect(await diff()).toMatch(/"port":80,"password":"?••••••••/);
+  expect(await diff('--json')).toContain('"isMasked":true');
+  expect(await diff('--show-secrets')).toContain('hunter2');
 });
 
 it('on a terminal, a write shows its keys and asks', { tags: ['long'] }, async () => {

@@ -17,7 +17,11 @@ const summary = computed(() => {
   const { count } = result;
   if (count === null) return t('txn.result.written');
   if (operation.kind === 'put') return count === 0 ? t('txn.result.created') : t('txn.result.replaced');
-  return t(operation.kind === 'get' ? 'txn.result.found' : 'txn.result.deleted', { n: formatNumber(count) }, count);
+  return t(
+    operation.kind === 'get' ? 'txn.result.found' : 'txn.result.deleted',
+    { n: formatNumber(count) },
+    count,
+  );
 });
 const titles = computed(() => [
   t('txn.field.key'),

@@ -3,7 +3,8 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { RunRequest, Transaction, TxnDone, TxnQuestion } from '@shared/contract/txn';
 import { computed, nextTick, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { useAttempt } from '../../../actions/attempt';
-import { announceChange, reviewUndo } from '../../../changes/undo';
+import { reviewUndo } from '../../../changes/review';
+import { announceChange } from '../../../changes/undo';
 import { useConnection } from '../../../connection/current';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
@@ -47,7 +48,9 @@ async function send(request: Omit<RunRequest, 'connection'>): Promise<void> {
   if (answer.kind === 'flawed') showFlaw(answer.flaw, transaction);
   else last.value = { transaction, answer };
   if (answer.kind === 'done' && answer.change !== null)
-    announceChange(answer.change, { title: t('txn.result.announced', { revision: formatNumber(answer.revision) }) });
+    announceChange(answer.change, {
+      title: t('txn.result.announced', { revision: formatNumber(answer.revision) }),
+    });
 }
 
 async function showAnswer(): Promise<void> {
@@ -116,7 +119,12 @@ function undo(change: string): void {
       />
       <template v-else>
         <div class="h-56 overflow-hidden rounded-md border border-line">
-          <UiCodeEditor v-model="draft.text" :label="t('txn.editor')" :described-by="hint" :invalid="!!problem" />
+          <UiCodeEditor
+            v-model="draft.text"
+            :label="t('txn.editor')"
+            :described-by="hint"
+            :invalid="!!problem"
+          />
         </div>
         <p :id="hint" class="text-xs text-ink-muted">{{ t('txn.editorHint') }}</p>
       </template>

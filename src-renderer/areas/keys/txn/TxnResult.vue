@@ -42,5 +42,10 @@ const operations = computed(() =>
       <UiButton size="sm" @click="emit('undo', done.change)">{{ t('changes.undo.now') }}</UiButton>
     </template>
   </UiBanner>
-  <OperationRows v-for="(each, at) in operations" :key="at" v-bind="each" @open="(key) => emit('open', key)" />
+  <OperationRows
+    v-for="(each, at) in operations"
+    :key="at"
+    v-bind="each"
+    @open="(key) => emit('open', key)"
+  />
 </template>

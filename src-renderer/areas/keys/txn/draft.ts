@@ -23,7 +23,8 @@ interface Draft {
 const useDrafts = defineStore('txnDrafts', () => {
   const drafts = new Map<string, Draft>();
   function draftOf(connection: ConnectionRef): Draft {
-    const draft = drafts.get(nameOf(connection)) ?? reactive<Draft>({ mode: 'builder', form: newForm(), text: '' });
+    const draft =
+      drafts.get(nameOf(connection)) ?? reactive<Draft>({ mode: 'builder', form: newForm(), text: '' });
     drafts.set(nameOf(connection), draft);
     return draft;
   }

@@ -63,12 +63,24 @@ function comparisonRow({ key, operator, target, operand }: Comparison): Comparis
 function operationRow(operation: TxnOperation): OperationRow {
   if (operation.kind === 'put') {
     const { key, value, lease } = operation;
-    const row = { ...newOperation(value ? 'put' : 'touch'), key: toText(key), value: value ? toText(value) : '' };
+    const row = {
+      ...newOperation(value ? 'put' : 'touch'),
+      key: toText(key),
+      value: value ? toText(value) : '',
+    };
     if (lease === null) return { ...row, lease: 'keep' };
     return lease === '0' ? row : { ...row, lease: 'id', leaseId: leaseText(lease) };
   }
   const get: Omit<Get, 'kind'> & Pick<OperationRow, 'kind'> = operation;
   const { kind, key, span, only, limit = '', ...more } = get;
   const end = span.kind === 'range' ? toText(span.end) : '';
-  return { ...newOperation(kind), key: toText(key), span: span.kind, end, returns: only ?? 'values', limit, more };
+  return {
+    ...newOperation(kind),
+    key: toText(key),
+    span: span.kind,
+    end,
+    returns: only ?? 'values',
+    limit,
+    more,
+  };
 }

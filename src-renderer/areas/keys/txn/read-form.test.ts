@@ -17,7 +17,9 @@ it('the fields lose nothing of a transaction', () => {
       { kind: 'put', key, value: new Uint8Array(), lease: null },
       { kind: 'del', key: new Uint8Array(), span: { kind: 'prefix' } },
     ],
-    failure: [{ kind: 'get', key, span: { kind: 'range', end: key }, only: 'keys', limit: '3', sortBy: 'modify' }],
+    failure: [
+      { kind: 'get', key, span: { kind: 'range', end: key }, only: 'keys', limit: '3', sortBy: 'modify' },
+    ],
   };
   expect(readForm(formOf(transaction))).toEqual({ transaction, mistakes: new Map() });
 });
