@@ -15,6 +15,7 @@ import {
   Timer,
   Trash2,
 } from '@lucide/vue';
+import { presentOf } from '@shared/contract/base/connection-ref';
 import { keyForm } from '@shared/contract/etcdctl';
 import type { KeyValue } from '@shared/contract/keys';
 import type { ConnectionSource, Selection } from '@shared/contract/sources';
@@ -72,7 +73,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
 
   /** Starts a watch and shows it. */
   async function watch(subject: KeySubject): Promise<void> {
-    const connection = keys.connection;
+    const connection = keys.connection && presentOf(keys.connection);
     if (!connection) return;
     const range = { kind: isFolder(subject) ? ('prefix' as const) : ('key' as const), key: subject.path };
     try {
