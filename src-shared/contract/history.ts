@@ -103,6 +103,3 @@ export const history = {
   /** The keys that changed at a revision. etcd replays its history from there. REVISION_COMPACTED, TRANSACTION_TOO_LARGE. */
   transaction: procedure.input(v.object({ connection: connectionRef, revision: int64 })).output(transaction),
 };
-
-/** The jobs of this area, see `jobs.ts`. */
-export const historyJobs = {} as const;
