@@ -1,10 +1,10 @@
 import type { KeyVersion, VersionPlace } from '@shared/contract/history';
 import type { ValuePreview } from '@shared/contract/values';
-import { Failure } from '../base/failure';
+import { Failure, isFailure } from '../base/failure';
 import { range } from '../etcd/calls/kv';
 import type { KeyValue } from '../etcd/gen/mvcc_pb';
 import { VALUE_DEADLINE } from '../etcd/limits';
-import { type Reader, revisionsOf } from './span';
+import type { Reader } from './span';
 
 /** After this long, or this many bytes of values, the versions that were read are returned. */
 const TURN = { ms: 1000, bytes: 4 * 2 ** 20 };
@@ -39,19 +39,16 @@ export async function readVersions(
 /** A revision at which the key had the wanted version. */
 async function revisionOf(reader: Reader, wanted: Wanted): Promise<bigint> {
   const version = BigInt(wanted.version);
-  let [low, high, probe] = [0n, BigInt(wanted.upTo), BigInt(wanted.upTo)];
-  for (;;) {
-    const kv = await readIn(reader, wanted, probe, true);
-    if (kv.version === version) return probe;
-    if (low === 0n) {
-      const { oldest } = await revisionsOf(reader, wanted.key);
-      low = kv.createRevision > oldest ? kv.createRevision : oldest;
-    }
-    if (kv.version > version) high = kv.modRevision - 1n;
+  let [low, high] = [BigInt(wanted.created), BigInt(wanted.upTo)];
+  for (let probe = high; low <= high; probe = (low + high) / 2n) {
+    const kv = await readIn(reader, wanted, probe, true).catch((error: unknown) => {
+      if (!isFailure(error) || error.code !== 'REVISION_COMPACTED') throw error;
+    });
+    if (kv?.version === version) return probe;
+    if (kv && kv.version > version) high = kv.modRevision - 1n;
     else low = probe + 1n;
-    if (low > high) throw new Failure('REVISION_COMPACTED', { revision: String(high), compacted: null });
-    probe = (low + high) / 2n;
   }
+  throw new Failure('REVISION_COMPACTED', { revision: String(high), compacted: null });
 }
 
 /** WENT_BACK when the key does not have that life at the revision, as in another history. */

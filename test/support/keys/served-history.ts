@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { createRouterClient } from '@orpc/server';
 import type { HistoryRow, Lookback } from '@shared/contract/history';
 import { onTestFinished } from 'vitest';
@@ -43,6 +44,7 @@ export function serveHistory(endpoints: readonly string[], user?: readonly [name
   const history = createRouterClient(historyArea(needs, implementer(silentLog).history).router, callContext());
   const abort = new AbortController();
   const { signal } = abort;
+  setMaxListeners(100, signal);
   onTestFinished(() => abort.abort());
   const hasEnded = ({ reached }: Lookback) => reached === null;
 
