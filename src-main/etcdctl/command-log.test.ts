@@ -14,6 +14,16 @@ function put(key: string, rest: Partial<RecordedAction> = {}): RecordedAction {
 }
 
 describe('the command log', () => {
+  it('shows a read of the past under its connection, with the revision', () => {
+    const log = new CommandLog();
+    log.record(
+      put('k', { connection: { ...demo, at: '7' }, command: { words: ['get'], args: ['k'] } }),
+      null,
+    );
+    expect(log.entry(0)?.connection).toEqual(demo);
+    expect(log.entry(0)?.line).toContain('--rev=7');
+  });
+
   it('keeps the latest in bounds, and counts what fell out', () => {
     const log = new CommandLog({ limits: { entries: 3, bytes: 1e6 } });
     const view = new CommandView(log, everything);

@@ -1,6 +1,6 @@
 import type { CommandArea } from '@shared/contract/etcdctl';
 import type { FailureValue } from '@shared/contract/base/failures';
-import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import type { Disposable } from '../base/lifecycle';
 import { withoutLargeParts } from '../base/bytes/truncate';
 import { Listeners } from '../base/listeners';
@@ -57,7 +57,8 @@ export class CommandLog implements Recorder {
     this.#endpointsOf = endpointsOf;
   }
 
-  record({ connection, area, command: whole }: RecordedAction, failure: FailureValue | null): void {
+  record(action: RecordedAction, failure: FailureValue | null): void {
+    const { connection, area, command: whole } = unpinned(action);
     const command = withoutLargeParts(whole);
     const line = shellLine(command);
     const entry: Entry = {
@@ -110,4 +111,16 @@ export class CommandLog implements Recorder {
 
 function sizeOf({ args = [], stdin = '' }: EtcdctlCommand): number {
   return [...args, stdin].reduce((sum, part) => sum + bytesOf(part).length, 0);
+}
+
+/** An action on a connection that is pinned to a revision belongs to that connection, and its reads name the revision. */
+function unpinned({ connection, area, command }: RecordedAction): RecordedAction {
+  const { words, flags = [] } = command;
+  const readsNow = words[0] === 'get' && !flags.some((flag) => flag.startsWith('--rev='));
+  const isPast = readsNow && connection.at !== undefined;
+  return {
+    connection: presentOf(connection),
+    area,
+    command: isPast ? { ...command, flags: [...flags, `--rev=${connection.at}`] } : command,
+  };
 }

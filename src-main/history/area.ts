@@ -48,7 +48,7 @@ export function historyArea({ connections, values, commands, log }: Needs, os: I
     let isRecorded = false;
     return ({ after }: Search) => {
       const command = watchCommand({ kind, key }, String(after + 1n));
-      if (!isRecorded) commands.record({ connection: presentOf(connection), area: 'keys', command }, null);
+      if (!isRecorded) commands.record({ connection, area: 'keys', command }, null);
       isRecorded = true;
     };
   }

@@ -8,7 +8,11 @@ import { changeAt } from './rows';
 const MAX_BYTES = 8 * 2 ** 20;
 
 /** See `undoEdits` of the contract. */
-export function undoEditsOf(log: EventLog, info: WatchInfo, seq: number): UndoEdits | null {
+export function undoEditsOf(
+  log: EventLog,
+  info: Pick<WatchInfo, 'range' | 'options' | 'revision' | 'gap'>,
+  seq: number,
+): UndoEdits | null {
   const revisionAt = (at: number) => {
     const entry = log.entry(at);
     return entry && !entry.marker ? entry.chunk.revision(entry.index) : null;

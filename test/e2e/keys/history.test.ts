@@ -16,10 +16,10 @@ let page: Page;
 let view: ContentsView;
 
 const etcdctl = (...args: string[]) => cluster.etcdctl(args);
-const stored = async (prefix: string) => (await etcdctl('get', '--prefix', prefix)).split(/\s+/).filter(Boolean);
+const stored = async (prefix: string) =>
+  (await etcdctl('get', '--prefix', prefix)).split(/\s+/).filter(Boolean);
 const revision = async () => /"revision":(\d+)/.exec(await etcdctl('get', 'x', '-w', 'json'))?.[1] ?? '';
 const apply = (name: string) => view.button(`Restore ${name} in Staging`).click();
-const shot = async (name: string) => { for (const colorScheme of ['dark', 'light'] as const) { await page.emulateMedia({ colorScheme }); await page.waitForTimeout(600); await page.screenshot({ path: `/tmp/team/shots/time-${name}-${colorScheme}.png` }); } }; // SHOT
 
 beforeAll(async () => {
   [home, cluster] = await Promise.all([TestHome.make(), startCluster({ size: 1 })]);
@@ -47,13 +47,11 @@ it('a value from before a deletion is restored from the history', async () => {
   await rows.getByText('History begins here.').waitFor();
   await rows.filter({ hasText: '200' }).click();
   await page.getByRole('region', { name: /Version 1 at revision 2.*Version 2 at revision 3/ }).waitFor();
-  await shot('history'); // SHOT
   expect(await page.locator('body').innerText()).not.toContain('hunter2');
   await view.click('Restore this value');
   await apply('1 key');
   await expect.poll(() => stored('/limits')).toEqual(['/limits', '{"rps":200,"password":"hunter2"}']);
   await expect.poll(() => rows.count()).toBe(6);
-  await shot('history-after'); // SHOT
 });
 
 it('twelve deleted keys come back in three steps', { tags: ['long'] }, async () => {
@@ -61,9 +59,6 @@ it('twelve deleted keys come back in three steps', { tags: ['long'] }, async () 
   await putAll(cluster.endpoints[0] ?? '', pairs);
   await etcdctl('del', '--prefix', '/gone/');
   await new Keyboard(page).command('Deleted keys…');
-  await page.getByText('12 deleted keys.').waitFor(); // SHOT
-  await page.getByRole('option', { name: '/gone/12' }).click(); // SHOT
-  await shot('deleted'); // SHOT
   await view.click('Restore all…');
   await apply('12 keys');
   await expect.poll(() => stored('/gone/')).toEqual(pairs.flat());
@@ -80,13 +75,12 @@ it('a folder is shown and restored as it was, and a compaction is told', { tags:
   const viewThen = async () => {
     await keyboard.command('View at revision…');
     await keyboard.fill(field, `${then}\n`);
+    await page.getByText(`keys as of revision ${then}`).waitFor();
     await expect.poll(() => view.rows(2)).toEqual(['a|old', 'b|old']);
   };
   await viewThen();
-  await shot('past'); // SHOT
   await view.table.getByRole('option').first().dblclick();
   await page.getByRole('textbox', { name: 'Value of /app/a' }).getByText('old').waitFor();
-  await shot('past-key'); // SHOT
   await page.reload();
   await expect.poll(() => field.inputValue()).toBe(then);
   await view.goTo('prefix', '/app/');
@@ -98,7 +92,6 @@ it('a folder is shown and restored as it was, and a compaction is told', { tags:
   await viewThen();
   await etcdctl('compact', await revision());
   await page.getByText(`Revision ${then} has been compacted, so`).waitFor();
-  await shot('past-compacted'); // SHOT
   await view.click('Back to now');
   await field.waitFor({ state: 'detached' });
 });
@@ -112,10 +105,8 @@ it('a transaction is undone from a watch of only one of its keys', { tags: ['lon
   await watch.value('Watching from revision').waitFor();
   await etcdctl('del', '--prefix', '/t/');
   await watch.event('DELETE', '/t/in/a').click({ button: 'right' });
-  await shot('watch-menu'); // SHOT
   await page.getByRole('menuitem', { name: 'Undo this transaction…' }).click();
   await page.getByText('1 key that this watch does not show').waitFor();
-  await shot('watch-undo'); // SHOT
   await apply('2 keys');
   await expect.poll(() => stored('/t/')).toEqual(['/t/in/a', 'old', '/t/out', 'old']);
 

@@ -109,7 +109,10 @@ describe.each(etcdFolders())('history in etcd $version', ({ folder }) => {
     expect(await deletedIn('/')).toMatchObject({ keys: ['/alice/a 5'], state: { isPartial: true } });
     expect(await (await ofKey('/alice/a')).texts()).toEqual(['deleted 5', 'v1', 'compacted 3']);
     expect((await ofKey('/bob/a')).state.failure?.code).toBe('PERMISSION_DENIED');
-    expect((await (await history.span({ connection }, { signal })).next()).value).toEqual({ oldest: '3', newest: '7' });
+    expect((await (await history.span({ connection }, { signal })).next()).value).toEqual({
+      oldest: '3',
+      newest: '7',
+    });
     expect(await history.transaction({ connection, revision: '5' })).toMatchObject({ isPartial: true });
   });
 
@@ -123,15 +126,22 @@ describe.each(etcdFolders())('history in etcd $version', ({ folder }) => {
     expect(await (await ofKey('d/a')).texts()).toEqual(['v1', 'deleted 4', 'v1', 'compacted 2']);
   });
 
-  it('a long history is replayed only as far as the user asks', { tags: ['long'], timeout: 180_000 }, async () => {
-    const { cluster, ofKey, deletedIn, write } = await after('a=1 -a d/old=1 -d/old');
-    await putAll(cluster.endpoints[0] ?? '', Array.from({ length: 21_000 }, () => ['busy', '1'] as const));
-    await write('a=2');
-    const recent = await ofKey('a');
-    expect([await recent.texts(), recent.state.hasMore]).toEqual([['v1', 'unsearched 1007'], true]);
-    expect(await (await ofKey('a', 1)).texts()).toEqual(['v1', 'deleted 3', 'v1', 'start 1']);
-    expect(await deletedIn('d/')).toMatchObject({ keys: [], state: { hasMore: true } });
-    expect(await deletedIn('', 1)).toMatchObject({ keys: ['d/old 5'], state: { hasMore: false } });
-    expect(await (await ofKey('busy')).texts(20_998)).toEqual(['v2', 'v1', 'unsearched 6']);
-  });
+  it(
+    'a long history is replayed only as far as the user asks',
+    { tags: ['long'], timeout: 180_000 },
+    async () => {
+      const { cluster, ofKey, deletedIn, write } = await after('a=1 -a d/old=1 -d/old');
+      await putAll(
+        cluster.endpoints[0] ?? '',
+        Array.from({ length: 21_000 }, () => ['busy', '1'] as const),
+      );
+      await write('a=2');
+      const recent = await ofKey('a');
+      expect([await recent.texts(), recent.state.hasMore]).toEqual([['v1', 'unsearched 1007'], true]);
+      expect(await (await ofKey('a', 1)).texts()).toEqual(['v1', 'deleted 3', 'v1', 'start 1']);
+      expect(await deletedIn('d/')).toMatchObject({ keys: [], state: { hasMore: true } });
+      expect(await deletedIn('', 1)).toMatchObject({ keys: ['d/old 5'], state: { hasMore: false } });
+      expect(await (await ofKey('busy')).texts(20_998)).toEqual(['v2', 'v1', 'unsearched 6']);
+    },
+  );
 });

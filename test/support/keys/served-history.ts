@@ -18,7 +18,7 @@ export const connection = { kind: 'remote', id: 'plain' } as const;
 
 async function first<T>(stream: AsyncIterable<T>, holds: (item: T) => boolean = () => true): Promise<T> {
   // Leaving a loop would close the stream, and with it the list.
-  for (const items = stream[Symbol.asyncIterator](); ; ) {
+  for (const items = stream[Symbol.asyncIterator](); ;) {
     const next = await items.next();
     if (next.done) throw new Error('The stream has ended');
     if (holds(next.value)) return next.value;
@@ -41,7 +41,10 @@ export function serveHistory(endpoints: readonly string[], user?: readonly [name
     commands: { record: (action: RecordedAction) => recorded.push(action) },
     log: silentLog,
   };
-  const history = createRouterClient(historyArea(needs, implementer(silentLog).history).router, callContext());
+  const history = createRouterClient(
+    historyArea(needs, implementer(silentLog).history).router,
+    callContext(),
+  );
   const abort = new AbortController();
   const { signal } = abort;
   setMaxListeners(100, signal);
@@ -55,7 +58,9 @@ export function serveHistory(endpoints: readonly string[], user?: readonly [name
     signal,
     /** Opens the history of a key, and waits for its search. */
     async ofKey(key: string, depth = 0) {
-      const { view } = await first(await history.key.open({ connection, key: Buffer.from(key), depth }, { signal }));
+      const { view } = await first(
+        await history.key.open({ connection, key: Buffer.from(key), depth }, { signal }),
+      );
       const state = await first(await history.key.lookback({ view }, { signal }), hasEnded);
       const rows = async (from = 0, to = from + 500) => (await history.key.rows({ view, from, to })).rows;
       return { state, rows, texts: async (from = 0) => (await rows(from)).map(rowText) };

@@ -256,7 +256,7 @@ defineExpose({ focus });
               :error="open.misfit.value"
               @mode="open.setMode"
               @text="open.type"
-              @paste="open.load($event, base)"
+              @paste="isReadOnly || open.load($event, base)"
             >
               <template #formats>
                 <DraftCharsets :draft="draft" @change="open.keep">

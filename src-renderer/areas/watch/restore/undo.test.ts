@@ -37,7 +37,12 @@ it('keys outside the watch are included, and the review says so', async () => {
   const value = { revision: '8' };
   expect(openedReview.value).toMatchObject({
     title: 'Undo revision 9 (2 keys)',
-    request: { edits: [{ value, modRevision: '9' }, { value, modRevision: '0' }] },
+    request: {
+      edits: [
+        { value, modRevision: '9' },
+        { value, modRevision: '0' },
+      ],
+    },
     notes: [expect.stringContaining('1 key that this watch does not show')],
   });
 });
@@ -45,7 +50,9 @@ it('keys outside the watch are included, and the review says so', async () => {
 it('after a compaction the logged changes are undone, and the review says what is left out', async () => {
   fakeEngine.watch.undoEdits.mockResolvedValue({ edits: [logged], leftOut: 2, isWhole: false });
   const data = { revision: '8', compacted: null };
-  fakeEngine.history.transaction.mockRejectedValue(new ORPCError('REVISION_COMPACTED', { data, defined: true }));
+  fakeEngine.history.transaction.mockRejectedValue(
+    new ORPCError('REVISION_COMPACTED', { data, defined: true }),
+  );
   await undo();
   expect(openedReview.value).toMatchObject({
     request: { edits: [logged] },

@@ -2,12 +2,13 @@ import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ReadFrom } from '@shared/contract/base/read-from';
 import type { Edit } from '@shared/contract/changes';
+import type { Transaction } from '@shared/contract/history';
 import type { EventRow, UndoEdits, WatchEvent } from '@shared/contract/watch';
 import { openReview } from '../../../changes/review';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { failureOf } from '../../../rpc/failure';
-import { showToast } from '../../../ui/overlays/toast';
+import { dismissToast, showToast, toasts } from '../../../ui/overlays/toast';
 import { formatNumber } from '../../../words/format';
 
 const before = (revision: string) => ({ revision: String(BigInt(revision) - 1n) });
@@ -43,7 +44,9 @@ export async function undoTransaction(
     return;
   }
   const isComplete = logged.isWhole && logged.leftOut === 0;
-  const { notes, ...undo } = isComplete ? fromLog(logged) : await fromEtcd(connection, row.revision, logged);
+  const found = isComplete ? fromLog(logged) : await fromEtcd(connection, row.revision, logged);
+  if (!found) return;
+  const { notes, ...undo } = found;
   const { length } = undo.edits;
   const named = { revision: formatNumber(row.revision), n: formatNumber(length) };
   openReview({
@@ -59,10 +62,35 @@ function fromLog({ edits, leftOut, isWhole }: UndoEdits): Undo {
   return { edits, notes };
 }
 
-async function fromEtcd(connection: ConnectionRef, revision: string, logged: UndoEdits): Promise<Undo> {
-  showToast({ tone: 'info', title: t('history.watch.reading', { revision: formatNumber(revision) }) });
+/** Reads behind a toast that can cancel it; null then. */
+async function readTransaction(connection: ConnectionRef, revision: string): Promise<Transaction | null> {
+  const abort = new AbortController();
+  const title = t('history.watch.reading', { revision: formatNumber(revision) });
+  showToast({
+    tone: 'info',
+    title,
+    stays: true,
+    action: { label: t('ui.cancel'), run: () => abort.abort() },
+  });
   try {
-    const { keys, isPartial, ...readFrom } = await engine.history.transaction({ connection, revision });
+    return await engine.history.transaction({ connection, revision }, { signal: abort.signal });
+  } catch (error) {
+    if (abort.signal.aborted) return null;
+    throw error;
+  } finally {
+    for (const toast of toasts.value) if (toast.title === title) dismissToast(toast.id);
+  }
+}
+
+async function fromEtcd(
+  connection: ConnectionRef,
+  revision: string,
+  logged: UndoEdits,
+): Promise<Undo | null> {
+  try {
+    const transaction = await readTransaction(connection, revision);
+    if (!transaction) return null;
+    const { keys, isPartial, ...readFrom } = transaction;
     // After a restore, the same revision is another transaction.
     const names = new Set(keys.map(({ key }) => toText(key)));
     if (logged.edits.some(({ key }) => !names.has(toText(key)))) return fromLog(logged);

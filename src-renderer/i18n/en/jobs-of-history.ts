@@ -1,2 +1,0 @@
-/** The kinds of job that read past revisions. */
-export default {};
