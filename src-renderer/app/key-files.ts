@@ -9,8 +9,6 @@ import { showToast } from '../ui/overlays/toast';
 import { announceFailure } from '../words/announce';
 import { uploadFile } from './upload';
 
-export { uploadFile as keyFileOf };
-
 /* Files of keys get to and from the engine by their path where the host has file dialogs, and otherwise in pieces. */
 
 /** Lets the user choose a file; null when they cancel. Call it from a click or a key press. */

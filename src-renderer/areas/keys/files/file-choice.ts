@@ -1,7 +1,8 @@
 import type { FormatOptions, ImportFormat } from '@shared/contract/key-formats';
 import type { FileSource, FileSummary, KeyFile } from '@shared/contract/sources';
 import { computed, shallowRef, watch } from 'vue';
-import { keyFileOf, pickKeyFile } from '../../../app/key-files';
+import { pickKeyFile } from '../../../app/key-files';
+import { uploadFile } from '../../../app/upload';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { useAnswer } from './answer';
@@ -18,10 +19,12 @@ export function useFileChoice(dropped?: File) {
   const format = shallowRef<ImportFormat | null>(null);
   const options = shallowRef<FormatOptions>({});
 
-  const asked = shallowRef<(() => Promise<KeyFile | null>) | null>(dropped ? () => keyFileOf(dropped) : null);
+  const asked = shallowRef<((signal: AbortSignal) => Promise<KeyFile | null>) | null>(
+    dropped ? (signal) => uploadFile(dropped, { signal }) : null,
+  );
   const fetched = useAnswer(
     () => asked.value,
-    (fetch) => fetch(),
+    (fetch, signal) => fetch(signal),
   );
   watch(fetched.answer, (picked) => {
     if (picked) [file.value, format.value] = [picked, null];
