@@ -13,13 +13,15 @@ import UiEmpty from '../ui/UiEmpty.vue';
 import { announceFailure } from '../words/announce';
 import { formatDateTime } from '../words/format';
 import ChangeButtons from './ChangeButtons.vue';
-import { canGoOn, useJournal, whatText } from './journal';
+import { canGoOn, canUndo, useJournal, whatText } from './journal';
 
 /** The user's own changes: what, where and when, with Undo or the reason why there is none. */
 const journal = useJournal();
 const all = useConnection();
 
 const whyNot = ({ undo }: Change) => (undo === 'possible' ? null : t(`changes.undo.whyNot.${undo}`));
+/** A finished change keeps its undo, so that a click beside the button loses nothing. */
+const canForget = (change: Change) => canGoOn(change) || (change.state === 'done' && !canUndo(change));
 const forget = ({ id }: Change) => engine.changes.forget({ change: id }).catch(announceFailure);
 </script>
 
@@ -48,10 +50,10 @@ const forget = ({ id }: Change) => engine.changes.forget({ change: id }).catch(a
         <p v-if="whyNot(change)" class="max-w-52 text-right text-xs text-ink-faint">{{ whyNot(change) }}</p>
         <ChangeButtons :id="change.id" @opened="journal.isShown = false" />
         <UiIconButton
+          v-if="canForget(change)"
           size="sm"
           :icon="X"
           :label="t('changes.journal.forget')"
-          :disabled="change.state === 'running'"
           @click="forget(change)"
         />
       </li>

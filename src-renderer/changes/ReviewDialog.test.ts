@@ -139,9 +139,13 @@ it.each<[string, Partial<ReadyPlan>, string]>([
 });
 
 test('warns before it writes to a store of Kubernetes', async () => {
-  fakeEngine.keys.contents.store.mockResolvedValue('kubernetes');
-  const connection = { kind: 'local', cluster: 'k8s' } as const;
+  let answer = (_kind: 'kubernetes'): void => undefined;
+  fakeEngine.keys.contents.store.mockReturnValue(new Promise((resolve) => (answer = resolve)));
+  const connection = { kind: 'local', cluster: 'k' } as const;
   await review({ connection }, { request: { ...compare, target: { ...target, connection } } });
+  expect(canPress('Apply 3 to control')).toBe(false);
+  answer('kubernetes');
+  await page.settle();
   expect(page.get('[role=alert]').text()).toContain('Kubernetes');
 });
 

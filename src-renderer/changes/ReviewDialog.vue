@@ -7,6 +7,7 @@ import { isShortcut } from '../actions/shortcut';
 import { isSameConnection, nameOf } from '../connection/choice';
 import { connectionName } from '../connection/connection-name';
 import KubernetesWarning from '../connection/KubernetesWarning.vue';
+import { isRecognised, recogniseStore } from '../connection/store-kind';
 import { t } from '../i18n/text';
 import UnfinishedJobs from '../jobs/UnfinishedJobs.vue';
 import UiButton from '../ui/buttons/UiButton.vue';
@@ -53,6 +54,19 @@ const written = computed(() => {
 });
 const touched = computed(() => touchedBy(request.value));
 
+/** Nothing is applied before the warning about a Kubernetes store has had its chance to appear. */
+const storeChecks = ref(0);
+watch(
+  target,
+  async (connection) => {
+    if (!connection || isRecognised(connection)) return;
+    storeChecks.value++;
+    await recogniseStore(connection);
+    storeChecks.value--;
+  },
+  { immediate: true },
+);
+
 const typed = ref('');
 function planAgain(next = request.value): void {
   forget();
@@ -68,6 +82,7 @@ const waiting = computed(() => ({
   error: plan.error.value,
   isEmpty: ready.value !== null,
 }));
+const isSmall = computed(() => job.value !== null || (!latest.value && Boolean(plan.error.value)));
 const notes = computed(() => [
   ...(review.notes ?? []),
   ...(ready.value ? caveatsOf(ready.value) : []),
@@ -80,7 +95,11 @@ const asksName = computed(
   () => ready.value !== null && !refusal.value && !review.instead && mustType(ready.value),
 );
 const canApply = computed(
-  () => plan.isSettled.value && !refusal.value && (!asksName.value || typed.value === name.value),
+  () =>
+    plan.isSettled.value &&
+    storeChecks.value === 0 &&
+    !refusal.value &&
+    (!asksName.value || typed.value === name.value),
 );
 const hasChanges = computed(() => latest.value !== null && countOf(latest.value.counts, 'all') > 0);
 const isDestructive = computed(
@@ -118,10 +137,10 @@ watch(
 </script>
 
 <template>
-  <UiDialog open :size="job ? 'md' : 'xl'" :title="review.title" @update:open="closeReview">
+  <UiDialog open :size="isSmall ? 'md' : 'xl'" :title="review.title" @update:open="closeReview">
     <div
       class="flex flex-col gap-2.5"
-      :class="{ 'h-[min(600px,calc(var(--window-height)-182px))]': !job }"
+      :class="{ 'h-[min(600px,calc(var(--window-height)-182px))]': !isSmall }"
       @keydown="onKeydown"
     >
       <div class="flex shrink-0 items-center gap-2" role="group" :aria-label="t('changes.review.where')">

@@ -9,6 +9,7 @@ export const staging = { kind: 'local', cluster: 's' } as const;
 export const clusters = [
   { ...sampleCluster([up]), id: 'p', name: 'production' },
   { ...sampleCluster([up]), id: 's', name: 'staging' },
+  { ...sampleCluster([up]), id: 'k', name: 'control' },
 ];
 const AT = '2026-11-27T12:00:00.000Z';
 

@@ -34,6 +34,8 @@ export function changeTitle({ about, status, progress }: JobOf<'applyChange'>): 
 /** Which keys a change wrote, and in which connection. */
 export function whereText({ subject, total }: Pick<Change, 'subject' | 'total'>, name: string): string {
   if (subject === '') return t('jobs.place.in', { name });
-  const keys = shortenedToEnd(withMarks(subject), 120);
+  // Several keys may share a part of a name, which says less than their folder.
+  const shared = total === 1 ? subject : subject.slice(0, subject.lastIndexOf('/') + 1) || subject;
+  const keys = shortenedToEnd(withMarks(shared), 120);
   return t(total === 1 ? 'jobs.place.key' : 'jobs.place.keys', { keys, name });
 }

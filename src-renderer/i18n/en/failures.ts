@@ -3,7 +3,6 @@ import changes from './failures-of-changes';
 import files from './failures-of-files';
 import formats from './failures-of-formats';
 import history from './failures-of-history';
-import keys from './failures-of-keys';
 import members from './failures-of-members';
 import sources from './failures-of-sources';
 import txn from './failures-of-txn';
@@ -151,7 +150,6 @@ export default {
   ...formats,
   ...history,
   ...txn,
-  ...keys,
   ENDPOINT_UNREACHABLE: {
     what: '{endpoint} cannot be reached: {reason}.',
     notRunning: '{endpoint} is not running.',

@@ -1,2 +1,0 @@
-/** Failures of editing keys. */
-export default {};
