@@ -53,7 +53,7 @@ afterEach(async () => {
 const fruits = ['apple', 'banana', 'cherry', 'date'];
 
 /** A list of fruits with two columns; the rows after the second are not loaded. */
-function show() {
+function show(props: object = {}) {
   const copyRow = vi.fn();
   const typed = vi.fn();
   const list = {
@@ -73,7 +73,7 @@ function show() {
     return () =>
       h(
         ListView<string, string>,
-        { list, label: 'Fruits', columns, cellOf, copyRow, rowHeight: 20, onType: typed },
+        { list, label: 'Fruits', columns, cellOf, copyRow, rowHeight: 20, onType: typed, ...props },
         { row: ({ row }: { row: string | undefined }) => row },
       );
   });
@@ -105,6 +105,21 @@ it('several rows are copied as text, those that are not loaded, too', async () =
     'Name    Letters\napple         5\nbanana        6\ncherry        6',
   );
   expect(toasts.value.at(-1)?.title).toBe('3 rows copied as shown');
+});
+
+it('a selection that the owner keeps is what is copied, and has its own menu', async () => {
+  const picked = {
+    isEmpty: () => false,
+    has: (index: number) => index === 1,
+    menu: () => [{ kind: 'item', id: 'eat', label: 'Eat 2 fruits', run: vi.fn() }],
+    read: () => Promise.resolve(['banana', 'date']),
+  };
+  const { view, copy } = show({ picked });
+  await copy();
+  expect(clipboard).toHaveBeenCalledWith('Name    Letters\nbanana        6\ndate          4');
+  await view.get('[data-index="1"]').trigger('contextmenu');
+  await flushPromises();
+  expect(document.querySelector('[role=menuitem]')?.textContent).toContain('Eat 2 fruits');
 });
 
 it('a menu copies its own row, not the selected one', async () => {

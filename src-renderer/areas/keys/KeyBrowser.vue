@@ -52,7 +52,8 @@ const selection = computed(() => view.selection.value);
 const picked = provideSelection(connection, view, () => panel.value?.tree ?? null);
 
 function clearPicks(): void {
-  const { picks } = view;
+  const { picks, isPicking } = view;
+  isPicking.value = false;
   picks.value = null;
   panel.value?.focus();
 }

@@ -111,13 +111,14 @@ export function usePickedRows<R extends KeyRow>(
       return;
     }
     const mine = serial;
+    const isWanted = () => mine === serial && isPicking.value && picks.value === before;
     isPicking.value = true;
     try {
       const end = loaded ?? (await fetched(index));
       if (!end) return;
       const from: Anchor = anchor ?? { ...end, before: own(), after: before };
       const range = await rangeTo(list, from, end, from.range);
-      if (mine !== serial || picks.value !== before) return;
+      if (!isWanted()) return;
       keep(from.before.with(entriesOf(range), true));
       // If the anchor is gone, the clicked row takes its place.
       anchor = { ...from, ...(range.step === 0 && end), after: picks.value, range };
