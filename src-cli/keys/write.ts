@@ -2,6 +2,7 @@ import { toText } from '@shared/bytes';
 import type { PlanRequest, ReadyPlan } from '@shared/contract/changes';
 import { type EngineClient, withEngine } from '../../src-main/control/client';
 import { EngineUnavailable } from '../../src-main/control/unavailable';
+import { t } from '../../src-renderer/i18n/text';
 import { errorOf, followJob } from '../clusters/follow-job';
 import { type Reach, withConnections } from '../clusters/with-connection';
 import type { Invocation } from '../frame/action';
@@ -77,6 +78,9 @@ async function confirm(engine: EngineClient, plan: ReadyPlan, name: string, invo
   output.note(
     plan.writing?.kind === 'batches' ? words.inBatches(plan.writing.batches) : words.inOneTransaction,
   );
+  const { connection } = plan;
+  if (connection && (await engine.keys.contents.store({ connection }, { signal })) === 'kubernetes')
+    output.note(`${t('contents.store.kubernetes')}: ${t('contents.store.beforeWrite')}`);
   if (!(await askYes(words.askToWrite(total, name), invocation)))
     throw new CommandError('NOT_CONFIRMED', words.declined);
 }

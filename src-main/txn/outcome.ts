@@ -45,7 +45,9 @@ export async function shown(
       lease: kv.lease === 0n ? null : hexId(kv.lease),
     }));
     const hasItsLimit = rows.length === Number(get?.limit);
-    return { count, rows, isCut: kvs.length > rows.length || (more && !hasItsLimit) };
+    // etcd counts the range before it applies the filters on revisions.
+    const isWhole = get !== null && get.only !== 'count' && !more;
+    return { count: isWhole ? kvs.length : count, rows, isCut: kvs.length > rows.length || (more && !hasItsLimit) };
   });
   const { branch, held, change } = decision;
   return {

@@ -2,26 +2,37 @@ import { execFileSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createRouterClient } from '@orpc/server';
 import { toText } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { ConnectionSpec } from '@shared/contract/connection-spec';
 import type { RunRequest, RunResult } from '@shared/contract/txn';
-import { afterAll, assert, beforeAll, expect, it } from 'vitest';
+import { afterAll, assert, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { type Engine, startEngine } from '../../src-main/engine';
 import { SettingsStore } from '../../src-main/settings/settings';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { startCluster, type TestCluster } from '../support/etcd/etcd';
 import { putAll, putNumbered } from '../support/etcd/put-all';
+import { enableAuth } from '../support/etcd/secured';
 import { launcher } from '../support/launcher';
 import { until } from '../support/until';
+import { type Client, messagePort, type Served } from './transports';
 
 let folder: string;
 let cluster: TestCluster;
 let engine: Engine;
 let connection: ConnectionRef;
 const abort = new AbortController();
-const client = () => createRouterClient(engine.router);
+let served: Served;
+let client: Client;
+
+async function connect(endpoints: string[], user: ConnectionSpec['user']): Promise<ConnectionRef> {
+  const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
+  const spec = { endpoints, tls, user };
+  const opened = await (await client.connections.open({ spec }, { signal: abort.signal })).next();
+  assert(!opened.done);
+  return opened.value;
+}
 
 beforeAll(async () => {
   [folder, cluster] = await Promise.all([mkdtemp(join(tmpdir(), 'quorate-txn-')), startCluster({ size: 1 })]);
@@ -36,14 +47,13 @@ beforeAll(async () => {
   } as const;
   const settings = new SettingsStore(folder, silentLog);
   engine = await startEngine({ dataFolder: folder, settings, host, log: silentLog, path: '' });
-  const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-  const spec = { endpoints: cluster.endpoints, tls, user: null };
-  const opened = await (await client().connections.open({ spec }, { signal: abort.signal })).next();
-  assert(!opened.done);
-  connection = opened.value;
+  served = await messagePort(engine.router);
+  ({ client } = await served.connect());
+  connection = await connect(cluster.endpoints, null);
 });
 afterAll(async () => {
   abort.abort();
+  await served.dispose();
   await engine.dispose();
   await Promise.all([cluster.dispose(), rm(folder, { recursive: true })]);
 });
@@ -52,13 +62,13 @@ const put = (pairs: Record<string, string>) => putAll(cluster.endpoints[0] ?? ''
 const stored = (prefix: string) => cluster.etcdctl(['get', '--prefix', '--hex', prefix]);
 
 async function read(text: string) {
-  const reading = await client().txn.fromText({ text });
+  const reading = await client.txn.fromText({ text });
   assert('transaction' in reading, JSON.stringify(reading));
   return reading.transaction;
 }
 
 async function run(text: string, confirmed?: RunRequest['confirmed']): Promise<RunResult> {
-  return client().txn.run({ connection, transaction: await read(text), confirmed });
+  return client.txn.run({ connection, transaction: await read(text), confirmed });
 }
 
 /** The rows of each operation, as `key=value`. */
@@ -88,7 +98,7 @@ it('etcdctl does the same with a text as Quorate, and with the text that Quorate
     return stored('/same/');
   };
   const expected = await after(() => byEtcdctl(text));
-  const written = await client().txn.toText({ transaction: await read(text) });
+  const written = await client.txn.toText({ transaction: await read(text) });
   expect(await after(() => undefined)).not.toBe(expected);
   expect(await after(() => byEtcdctl(written.text))).toBe(expected);
   expect(await after(() => run(text, { noUndo: null }))).toBe(expected);
@@ -113,6 +123,8 @@ it('a get takes its flags, and hides secrets', async () => {
   await put({ '/get/a': 'old', '/get/password': 'hunter2' });
   const before = await run('etcdctl put /get/a new');
   assert(before.kind === 'done');
+  const newest = await run(`get /get/ --prefix --min-mod-rev=${before.revision}`);
+  expect(newest).toMatchObject({ results: [{ count: 1 }] });
   expect(rowsOf(await run('etcdctl get /get/ --prefix'))).toEqual([['/get/a=new', '/get/password=••••••••']]);
   expect(rowsOf(await run(`etcdctl get /get/a --rev ${Number(before.revision) - 1}`))).toEqual([
     ['/get/a=old'],
@@ -135,7 +147,7 @@ it('a delete of a range says what it will delete, and can be undone', async () =
   const done = await run('etcdctl del --prefix /del/', question.confirmation);
   expect(rowsOf(done)).toEqual([['/del/a=1', '/del/b=2']]);
   assert(done.kind === 'done' && done.change !== null);
-  await client().changes.undo({ change: done.change });
+  await client.changes.undo({ change: done.change });
   await until('the keys are back', async () => (await stored('/del/')) === before);
 });
 
@@ -157,4 +169,18 @@ it('a large range is read in part, is not loaded whole, and is deleted only afte
     change: null,
     results: [{ count: 11_000 }],
   });
+});
+
+it('a user who may write a key but not read it is told that there is no undo', async () => {
+  const secured = await startCluster({ size: 1 });
+  onTestFinished(() => secured.dispose());
+  await enableAuth(secured);
+  await secured.etcdctl(['--user=root:secret', 'role', 'grant-permission', 'alices', 'write', '/drop']);
+  const asAlice = await connect(secured.endpoints, { name: 'alice', password: 'wonder land' });
+  const transaction = await read('ver("/alice/a") = "0"\nver("/alice/b") = "1"\n\n\nput /drop 1\nget /alice/ --prefix');
+  const question = await client.txn.run({ connection: asAlice, transaction });
+  assert(question.kind === 'confirm');
+  expect(question.confirmation.noUndo).toBe('unreadable');
+  const done = await client.txn.run({ connection: asAlice, transaction, confirmed: question.confirmation });
+  expect(done).toMatchObject({ held: [true, false], change: null, results: [{ count: null }, { count: 0 }] });
 });

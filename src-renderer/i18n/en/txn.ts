@@ -2,6 +2,7 @@
 export default {
   action: 'Transaction…',
   hint: 'Compare and write at once, or run an etcdctl line',
+  notInPast: 'A transaction runs on the present keys. Leave the earlier revision first.',
   title: 'Transaction on {name}',
   text: 'If all comparisons hold, etcd runs “Then”, otherwise “Else”. Nothing comes between them.',
   mode: { label: 'Edit as', builder: 'Builder', text: 'etcdctl text' },
@@ -110,6 +111,6 @@ export default {
     value: 'Value',
     previous: 'Previous value',
     open: 'Open {key}',
-    announced: 'The transaction wrote revision {revision}',
+    announced: 'Wrote revision {revision}',
   },
 };

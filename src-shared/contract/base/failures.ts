@@ -3,7 +3,6 @@ import { bytes } from './bytes';
 import { changeFailures } from './failures-of-changes';
 import { historyFailures } from './failures-of-history';
 import { sourceFailures } from './failures-of-sources';
-import { txnFailures } from './failures-of-txn';
 import { fileFailures } from './failures-of-files';
 import { localFailures } from './failures-of-local';
 import {
@@ -62,7 +61,6 @@ const single = {
   ...sourceFailures,
   ...changeFailures,
   ...historyFailures,
-  ...txnFailures,
   /** No node of a drill's cluster is what an action names, such as `n7` or `follower`. */
   DRILL_NO_TARGET: v.object({ target: v.string() }),
   /** The cluster of a drill did not become healthy and reachable within a minute. */

@@ -53,13 +53,16 @@ async function send(request: Omit<RunRequest, 'connection'>): Promise<void> {
     });
 }
 
+/** A question takes the focus. After a result, the user goes on editing. */
 async function showAnswer(): Promise<void> {
   await nextTick();
-  if (last.value ?? error.value) answerBox.value?.focus();
+  if (last.value?.answer.kind === 'confirm') answerBox.value?.focus();
+  else answerBox.value?.scrollIntoView({ block: 'nearest' });
 }
 
 async function run(): Promise<void> {
   await attempt(async () => {
+    last.value = null;
     const transaction = await read();
     if (transaction && isEmpty(transaction)) problem.value = t('txn.empty');
     else if (transaction) await send({ transaction });

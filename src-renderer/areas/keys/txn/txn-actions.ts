@@ -1,6 +1,7 @@
 import { GitFork } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { t } from '../../../i18n/text';
+import { usePast } from '../view/past';
 import { useKeys } from '../view/store';
 import { ALL_KEYS, type KeyAction } from '../view/subject';
 
@@ -8,7 +9,7 @@ const TxnDialog = defineAsyncComponent(() => import('./TxnDialog.vue'));
 
 /** The action that opens the transaction builder. It does not count as a write, because a transaction may only read. */
 export function useTxnActions(): readonly KeyAction[] {
-  const keys = useKeys();
+  const [keys, past] = [useKeys(), usePast()];
   return [
     {
       id: 'transaction',
@@ -18,6 +19,7 @@ export function useTxnActions(): readonly KeyAction[] {
       icon: GitFork,
       section: 'new',
       applies: (subject) => subject === ALL_KEYS,
+      disabledReason: () => (past.revision === null ? null : t('txn.notInPast')),
       run: () => keys.openDialog(TxnDialog),
     },
   ];

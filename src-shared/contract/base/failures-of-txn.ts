@@ -1,2 +1,0 @@
-/** The failures of transactions. See `failures.ts`. */
-export const txnFailures = {} as const;
