@@ -1,6 +1,6 @@
 import type { Implementer } from '../rpc/implementer';
 import { type Needs, runTransaction } from './run';
-import { readTransaction } from './text/read';
+import { readTransaction } from './read-text';
 import { transactionText } from './text/write';
 
 /** Registers the area of transactions. */

@@ -47,7 +47,11 @@ export async function shown(
     const hasItsLimit = rows.length === Number(get?.limit);
     // etcd counts the range before it applies the filters on revisions.
     const isWhole = get !== null && get.only !== 'count' && !more;
-    return { count: isWhole ? kvs.length : count, rows, isCut: kvs.length > rows.length || (more && !hasItsLimit) };
+    return {
+      count: isWhole ? kvs.length : count,
+      rows,
+      isCut: kvs.length > rows.length || (more && !hasItsLimit),
+    };
   });
   const { branch, held, change } = decision;
   return {

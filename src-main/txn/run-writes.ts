@@ -30,7 +30,8 @@ export async function runWrites(
     }
     return { answer, change: recording.end() };
   };
-  const send: Send = noUndo === 'large' ? withoutUndo : (request) => changes.commit(connection, 'txn', request, options);
+  const send: Send =
+    noUndo === 'large' ? withoutUndo : (request) => changes.commit(connection, 'txn', request, options);
   const { responses, ...decision } = await decide(txnRequest(transaction, rowsEach(transaction)), send);
   const found = responses.map((response) => foundIn(response, noUndo));
   return { ...decision, found, change: noUndo ? null : decision.change };

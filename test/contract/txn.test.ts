@@ -83,7 +83,7 @@ it('etcdctl does the same with a text as Quorate, and with the text that Quorate
   const text = [
     'ver("/same/a") > "0"\nval("/same/a") != "x\\ty"\nc("/same/none") = "0"\nm("/same/a") < "9999"\n',
     `put /same/a "two\\nlines \\"\\u00e9\\xff\\000\\\\"\nput -- "/same/b c" -1\nput /same/e ""`,
-    'put /same/k --ignore-value\ndel /same/x /same/z\nget /same/ --prefix --limit=2 --sort-by=KEY\n',
+    'put /same/k --ignore-value\ndel --prefix /same/y\nget /same/ --prefix --limit=2 --sort-by=KEY\n',
     'put /same/else 1\n\n',
   ].join('\n');
   const byEtcdctl = (input: string) =>
@@ -177,7 +177,9 @@ it('a user who may write a key but not read it is told that there is no undo', a
   await enableAuth(secured);
   await secured.etcdctl(['--user=root:secret', 'role', 'grant-permission', 'alices', 'write', '/drop']);
   const asAlice = await connect(secured.endpoints, { name: 'alice', password: 'wonder land' });
-  const transaction = await read('ver("/alice/a") = "0"\nver("/alice/b") = "1"\n\n\nput /drop 1\nget /alice/ --prefix');
+  const transaction = await read(
+    'ver("/alice/a") = "0"\nver("/alice/b") = "1"\n\n\nput /drop 1\nget /alice/ --prefix',
+  );
   const question = await client.txn.run({ connection: asAlice, transaction });
   assert(question.kind === 'confirm');
   expect(question.confirmation.noUndo).toBe('unreadable');

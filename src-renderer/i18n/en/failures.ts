@@ -5,7 +5,6 @@ import formats from './failures-of-formats';
 import history from './failures-of-history';
 import members from './failures-of-members';
 import sources from './failures-of-sources';
-import txn from './failures-of-txn';
 
 /**
  * One entry for each code of the contract: `what` says what happened, `next` what to do about it; where data of the
@@ -149,7 +148,6 @@ export default {
   ...sources,
   ...formats,
   ...history,
-  ...txn,
   ENDPOINT_UNREACHABLE: {
     what: '{endpoint} cannot be reached: {reason}.',
     notRunning: '{endpoint} is not running.',

@@ -1,9 +1,9 @@
 import { branches, MAX_ENTRIES, type Reading, type Transaction } from '@shared/contract/txn';
-import { flawOf } from '../operations';
-import { LineMistake } from './mistake';
-import { readComparison } from './read-comparison';
-import { readOperation } from './read-operation';
-import { shellWords, txnWords } from './words';
+import { flawOf } from './operations';
+import { LineMistake } from './text/mistake';
+import { readComparison } from './text/read-comparison';
+import { readOperation } from './text/read-operation';
+import { shellWords, txnWords } from './text/words';
 
 /** What comes before the arguments in a line from a shell or a manual. */
 const ETCDCTL = /^(?:\$ +)?(?:ETCDCTL_API=3 +)?etcdctl(?=\s|$)/;

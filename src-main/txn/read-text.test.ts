@@ -1,9 +1,9 @@
 import type { Transaction } from '@shared/contract/txn';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { shellLine } from '../../base/etcdctl/shell-line';
-import { readTransaction } from './read';
-import { transactionCommand, transactionText } from './write';
+import { shellLine } from '../base/etcdctl/shell-line';
+import { readTransaction } from './read-text';
+import { transactionCommand, transactionText } from './text/write';
 
 /** The text as it is written back, or its mistake. */
 function rewritten(text: string) {

@@ -1,2 +1,0 @@
-/** Failures of transactions. */
-export default {};
