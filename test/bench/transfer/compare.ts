@@ -19,7 +19,7 @@ export async function compare(): Promise<void> {
         const { counts } = await planned(engine, { kind: 'compare', source, target, remove: true });
         if (counts.changed !== Math.ceil(count / CHANGED_EVERY)) throw new Error(JSON.stringify(counts));
       });
-      const args = ['diff', PREFIX, OTHER, '--endpoints', node.endpoint];
+      const args = ['diff', PREFIX, OTHER, '--keys-only', '--endpoints', node.endpoint];
       await measureCommand({ name: `compare.cli.${count}`, floor }, args, 1);
     });
 }

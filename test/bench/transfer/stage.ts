@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import type { PlanRequest, ReadyPlan } from '@shared/contract/changes';
 import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { type EngineClient, withEngine } from '../../../src-main/control/client';
+import { askToHandOver } from '../../../src-main/control/dial';
 import { TestHome } from '../../support/app/home';
 import { startServer } from '../../support/app/served-app';
 import { CLI } from '../../support/cli';
@@ -69,9 +70,9 @@ export function measureJob({ name, floor }: Measured, work: (engine: EngineClien
 export function measureCommand({ name, floor }: Measured, args: readonly string[], exitCode = 0) {
   return withParts(async (parts) => {
     const home = parts.add(await TestHome.make());
+    parts.defer(() => askToHandOver(home.data, AbortSignal.timeout(20_000)));
     const value = await timed(() => runQuietly(process.execPath, [CLI, ...args], home.env(), exitCode));
     print({ name, value, unit: 'ms', floor });
-    await runQuietly(process.execPath, [CLI, 'down'], home.env());
   });
 }
 
