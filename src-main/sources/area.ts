@@ -1,6 +1,6 @@
 import { Failure } from '../base/failure';
 import type { Implementer } from '../rpc/implementer';
-import { type ExportNeeds, findSecret, startExport } from './export/exports';
+import { type ExportNeeds, findSecret, startExport } from './exports';
 
 const never = new AbortController().signal;
 
@@ -9,7 +9,7 @@ export function sourcesArea(needs: ExportNeeds, os: Implementer['sources']) {
   const { sources } = needs;
   const router = {
     recognise: os.recognise.handler(async ({ input }) =>
-      (await import('./file/open-file')).recogniseFile(input.file),
+      (await import('./open-file')).recogniseFile(input.file),
     ),
     inspect: os.inspect.handler(async ({ input, signal = never }) => {
       const file = await sources.open(input.source, signal);

@@ -1,7 +1,7 @@
 import type { ConnectionSource, FileSource, FileSummary, KeySource } from '@shared/contract/sources';
 import type { Disposable } from '../base/lifecycle';
 import type { Connections } from '../connections/connections';
-import { type FindHits, openConnection } from './connection/open-connection';
+import { type FindHits, openConnection } from './open-connection';
 import type { OpenConnection, OpenFile, OpenSource, SourceOpener } from './source';
 import { Transfers } from './transfers';
 
@@ -34,7 +34,7 @@ export class Sources implements SourceOpener, Disposable {
       const client = this.connections.client(source.connection);
       return openConnection(source, { client, findHits: this.#findHits, signal });
     }
-    const { openFile } = await import('./file/open-file');
+    const { openFile } = await import('./open-file');
     return openFile(source, await this.transfers.newPath(), signal);
   }
 

@@ -1,6 +1,6 @@
 import type { FormatOptions } from '@shared/contract/key-formats';
 import type { Entry } from '../../base/bytes/entry';
-import { TextInput } from '../file/file-input';
+import { TextInput } from './text-input';
 import type { ExportInput, FileEntry, Reader, Writer } from './format';
 
 type Content = string | Uint8Array;

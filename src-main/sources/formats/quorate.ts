@@ -22,7 +22,7 @@ const FRAME = 80;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Writes bytes and no strings, which takes a quarter of the time. */
+/** Writes bytes and makes no strings, which saves about a third of the time. */
 export async function* writeQuorate(input: ExportInput): AsyncGenerator<string | Uint8Array> {
   const about = JSON.stringify({ revision: String(input.revision), cluster: input.clusterId }).slice(1);
   const prefix = Buffer.allocUnsafe(FRAME + 2 * input.prefix.length);
@@ -33,7 +33,9 @@ export async function* writeQuorate(input: ExportInput): AsyncGenerator<string |
 }
 
 function linesOf(page: readonly Entry[]): Uint8Array {
-  const lines = Buffer.allocUnsafe(page.reduce((sum, { key, value }) => sum + FRAME + 2 * (key.length + value.length), 0));
+  const lines = Buffer.allocUnsafe(
+    page.reduce((sum, { key, value }) => sum + FRAME + 2 * (key.length + value.length), 0),
+  );
   let at = 0;
   for (const { key, value, lease } of page) {
     at = putField(lines, putAscii(lines, at, '{'), 'key', key);

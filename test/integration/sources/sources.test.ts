@@ -14,7 +14,7 @@ import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { plainSecurity } from '../../../src-main/etcd/tls/security';
 import { CommandLog } from '../../../src-main/etcdctl/command-log';
 import { Jobs } from '../../../src-main/jobs/jobs';
-import { type ExportNeeds, findSecret, startExport } from '../../../src-main/sources/export/exports';
+import { type ExportNeeds, findSecret, startExport } from '../../../src-main/sources/exports';
 import type { OpenSource } from '../../../src-main/sources/source';
 import { Sources } from '../../../src-main/sources/sources';
 import { Values } from '../../../src-main/values/values';

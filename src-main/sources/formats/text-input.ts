@@ -1,7 +1,7 @@
 import type { DamageReason } from '@shared/contract/base/key-file-reasons';
 import { textDecoderFor } from '@shared/text-file';
 import { Failure } from '../../base/failure';
-import type { FileInput } from '../formats/format';
+import type { FileInput } from './format';
 
 /** Room for a value of 10 MiB, the most that etcd advises, with an escape of six characters for each byte. Characters. */
 const MAX_LINE = 64 * 2 ** 20;

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { Pages } from '../../base/bytes/entry';
-import { markedAsMasked } from '../formats/masked';
+import type { Pages } from '../base/bytes/entry';
+import { markedAsMasked } from './formats/masked';
 import { openFile, recogniseFile } from './open-file';
-import { sortInto } from './sort';
-import { Spool } from './spool';
+import { sortInto } from './file/sort';
+import { Spool } from './file/spool';
 
 const { signal } = new AbortController();
 let folder: string;

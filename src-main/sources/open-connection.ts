@@ -1,17 +1,17 @@
 import { MAX_PATH } from '@shared/contract/keys';
 import type { ConnectionSource, Listed, Selection } from '@shared/contract/sources';
-import { Failure } from '../../base/failure';
-import { readAhead } from '../../base/scheduling/read-ahead';
-import { caselessNeedle, exactNeedle } from '../../base/search/needle';
-import { isRefusal } from '../../etcd/calls/grants';
-import { ALL_KEYS } from '../../etcd/calls/kv';
-import { scan } from '../../etcd/calls/scan';
-import type { EtcdClient } from '../../etcd/client/client';
-import { asReadFrom } from '../../etcd/expected-cluster';
-import { common, mergeRanges, within } from '../../etcd/ranges';
-import type { OpenConnection, ReadOptions } from '../source';
-import { pickedRanges, prefixRange } from './picked-ranges';
-import { countIn, keyTest, type ReadAt, survey, type Wanted } from './survey';
+import { Failure } from '../base/failure';
+import { readAhead } from '../base/scheduling/read-ahead';
+import { caselessNeedle, exactNeedle } from '../base/search/needle';
+import { isRefusal } from '../etcd/calls/grants';
+import { ALL_KEYS } from '../etcd/calls/kv';
+import { scan } from '../etcd/calls/scan';
+import type { EtcdClient } from '../etcd/client/client';
+import { asReadFrom } from '../etcd/expected-cluster';
+import { common, mergeRanges, within } from '../etcd/ranges';
+import type { OpenConnection, ReadOptions } from './source';
+import { pickedRanges, prefixRange } from './connection/picked-ranges';
+import { countIn, keyTest, type ReadAt, survey, type Wanted } from './connection/survey';
 
 /** The hits of a search by its ID; null when it is no longer kept. */
 export type FindHits = (search: string) => readonly { readonly key: Uint8Array }[] | null;

@@ -1,11 +1,11 @@
 import { MAX_PATH } from '@shared/contract/keys';
 import type { ConnectionSource, ExportRequest } from '@shared/contract/sources';
-import { type EtcdctlCommand, type Recorder, recorded } from '../../base/etcdctl/recorder';
-import type { Jobs } from '../../jobs/jobs';
-import type { Values } from '../../values/values';
-import type { Sources } from '../sources';
+import { type EtcdctlCommand, type Recorder, recorded } from '../base/etcdctl/recorder';
+import type { Jobs } from '../jobs/jobs';
+import type { Values } from '../values/values';
+import type { Sources } from './sources';
 import { exportKeys } from './export-keys';
-import { type Decode, secretsIn } from './secrets';
+import { type Decode, secretsIn } from './export/secrets';
 
 export interface ExportNeeds {
   readonly sources: Sources;

@@ -1,11 +1,11 @@
 import type { JobResult } from '@shared/contract/jobs';
 import type { ExportRequest } from '@shared/contract/sources';
-import type { JobReport } from '../../jobs/running-job';
-import { writerOf } from '../formats/formats';
-import { markedAsMasked } from '../formats/masked';
-import type { OpenConnection } from '../source';
-import { writePrivateFile } from './private-file';
-import { type Decode, secretsIn } from './secrets';
+import type { JobReport } from '../jobs/running-job';
+import { writerOf } from './formats/formats';
+import { markedAsMasked } from './formats/masked';
+import type { OpenConnection } from './source';
+import { writePrivateFile } from './export/private-file';
+import { type Decode, secretsIn } from './export/secrets';
 
 interface Export extends Pick<ExportRequest, 'format' | 'options' | 'secrets'> {
   readonly source: OpenConnection;
