@@ -6,16 +6,14 @@ import { isFailure } from '../base/failure';
 import { namingPermitted } from '../etcd/calls/grants';
 import type { Jobs } from '../jobs/jobs';
 import type { JobReport } from '../jobs/running-job';
-import { tooLarge, writeBatches } from './applying/batches';
+import { writeAll } from './applying/batches';
 import { commandOf } from './applying/command';
-import { batchesOf } from './applying/layout';
 import { Run } from './applying/run';
 import { writeTransaction } from './applying/transaction';
 import type { JournalEntry } from './journal/entry';
 import type { Journal } from './journal/journal';
 import type { Approved } from './plan';
 import { keyText } from './rows/naming';
-import type { Rows } from './rows/rows';
 
 export interface ApplyNeeds {
   readonly journal: Journal;
@@ -127,25 +125,11 @@ async function apply(
   return { written, count, ...(keys[0] !== undefined && { first: keys[0] }) };
 }
 
-async function write(
-  run: Run,
-  { rows, target, layout, limits }: Approved,
-  signal: AbortSignal,
-): Promise<void> {
+async function write(run: Run, { target, layout, limits }: Approved, signal: AbortSignal): Promise<void> {
   await target.client.held.holdJob('Txn', signal);
   await run.check();
-  if (layout.kind !== 'batches')
-    return writeTransaction(run, layout.kind === 'nested' ? layout : null, signal);
-  const all = rows.checked();
-  const largest = all.reduce((most, index) => (rows.weightAt(index) > rows.weightAt(most) ? index : most));
-  if (!(await limits.allowsBytes(leastBytes(rows, largest), signal))) throw tooLarge(rows, largest);
-  return writeBatches(run, batchesOf(rows, all, layout.size));
-}
-
-/** A row that is sure to be refused stops the job before its first write. */
-function leastBytes(rows: Rows, index: number): number {
-  const { key, after } = rows.at(index);
-  return 2 * key.length + (after?.value.length ?? 0);
+  if (layout.kind === 'batches') return writeAll(run, layout.size, limits, signal);
+  return writeTransaction(run, layout.kind === 'nested' ? layout : null, signal);
 }
 
 /** A change that goes on leaves the rest to its successor, and keeps only what it has written itself. */

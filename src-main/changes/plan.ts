@@ -164,7 +164,7 @@ export class Plan implements Disposable {
     const work = this.#work;
     const { target, limits } = this.#writer;
     const needs = {
-      client: target.client,
+      target,
       limits,
       mayNest: !planned.resumes?.isRangeBusy,
       signal: this.#abort.signal,

@@ -1,8 +1,10 @@
 import { Failure } from '../../base/failure';
-import { isTooMuch } from '../cluster/server-limits';
+import { countIn, rangeAround } from '../cluster/key-counts';
+import { isTooMuch, type ServerLimits } from '../cluster/server-limits';
 import { keyText } from '../rows/naming';
 import type { Rows } from '../rows/rows';
-import { guarded } from './guarded';
+import { guarded, guardedAsVacant } from './guarded';
+import { batchesOf, type BatchSize } from './layout';
 import type { Run } from './run';
 
 /** Batches that are under way at once. More would be no faster, and would make other clients wait longer. */
@@ -30,15 +32,39 @@ export async function pipelined(
 }
 
 /** Writes batches. A key that has changed since the plan is left alone and noted, and the other rows are written. */
-export function writeBatches(run: Run, batches: IterableIterator<Uint32Array>): Promise<void> {
-  return pipelined(batches, (batch) => writeBatch(run, batch), run.rows.isChained ? 1 : PIPELINE);
+export function writeBatches(
+  run: Run,
+  batches: IterableIterator<Uint32Array>,
+  firstGuard = guarded,
+): Promise<void> {
+  return pipelined(batches, (batch) => writeBatch(run, batch, firstGuard), run.rows.isChained ? 1 : PIPELINE);
 }
 
-async function writeBatch(run: Run, batch: Uint32Array): Promise<void> {
-  for (let open = batch; open.length > 0;) {
+/** Writes all rows in batches. A row that is sure to be refused stops it before the first write. */
+export async function writeAll(
+  run: Run,
+  size: BatchSize,
+  limits: ServerLimits,
+  signal: AbortSignal,
+): Promise<void> {
+  const { rows, target } = run;
+  const all = rows.checked();
+  const largest = all.reduce((most, index) => (rows.weightAt(index) > rows.weightAt(most) ? index : most));
+  const { key, after } = rows.at(largest);
+  if (!(await limits.allowsBytes(2 * key.length + (after?.value.length ?? 0), signal)))
+    throw tooLarge(rows, largest);
+  const areNew =
+    rows.keys.isSorted && all.every((index) => rows.kindAt(index) === 'new' && !rows.is(index, 'moves'));
+  const ends = [rows.at(0).key, rows.at(rows.length - 1).key];
+  const isVacant = areNew && (await countIn(target, rangeAround(ends), signal)) === 0;
+  return writeBatches(run, batchesOf(rows, all, size), isVacant ? guardedAsVacant : guarded);
+}
+
+async function writeBatch(run: Run, batch: Uint32Array, firstGuard = guarded): Promise<void> {
+  for (let open = batch, guard = firstGuard; open.length > 0; guard = guarded) {
     let answer;
     try {
-      answer = await run.send(guarded(run.rows, open), open);
+      answer = await run.send(guard(run.rows, open), open);
     } catch (error) {
       // Members can have different limits.
       if (!isTooMuch(error)) throw error;
@@ -58,6 +84,6 @@ async function writeBatch(run: Run, batch: Uint32Array): Promise<void> {
 }
 
 /** REQUEST_TOO_LARGE with the row's key, since the user cannot know which one it was. */
-export function tooLarge(rows: Rows, index: number): Failure {
+function tooLarge(rows: Rows, index: number): Failure {
   return new Failure('REQUEST_TOO_LARGE', { bytes: rows.weightAt(index), key: keyText(rows.at(index).key) });
 }

@@ -1,12 +1,19 @@
 import {
   type Compare,
   deleteOperation,
+  noPutsAfter,
   type Operation,
   putOperation,
   unchangedSince,
 } from '../../etcd/calls/kv';
+import { rangeAround } from '../cluster/key-counts';
 import { type KeyWrite, nameOf, writesOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
+
+export interface Guarded {
+  readonly compare: Compare[];
+  readonly success: Operation[];
+}
 
 /** The writes of some rows, one for each key. Where a key moves away and another takes its place, they become one put. */
 export function writesIn(rows: Rows, indexes: Uint32Array): KeyWrite[] {
@@ -23,12 +30,23 @@ export function writesIn(rows: Rows, indexes: Uint32Array): KeyWrite[] {
 }
 
 /** A transaction that writes some rows, if each of their keys is as the plan has read it. */
-export function guarded(rows: Rows, indexes: Uint32Array): { compare: Compare[]; success: Operation[] } {
+export function guarded(rows: Rows, indexes: Uint32Array): Guarded {
   const writes = writesIn(rows, indexes);
   return {
     compare: writes.map(({ key, before }) => unchangedSince(key, before?.modRevision ?? 0n)),
-    success: writes.map(({ key, after }) =>
-      after ? putOperation({ key, value: after.value, lease: after.lease }) : deleteOperation({ key }),
-    ),
+    success: writes.map(operationOf),
   };
+}
+
+/** The same for new keys in order, if their whole range is empty. One comparison costs both sides much less than one for each key. */
+export function guardedAsVacant(rows: Rows, indexes: Uint32Array): Guarded {
+  const writes = writesIn(rows, indexes);
+  return {
+    compare: [noPutsAfter(rangeAround(writes.map(({ key }) => key)), 0n)],
+    success: writes.map(operationOf),
+  };
+}
+
+function operationOf({ key, after }: KeyWrite): Operation {
+  return after ? putOperation({ key, value: after.value, lease: after.lease }) : deleteOperation({ key });
 }

@@ -1,10 +1,8 @@
 import type { KeyRange } from '@shared/contract/keys';
-import { isRefusal } from '../../etcd/calls/grants';
-import { range } from '../../etcd/calls/kv';
 import { readEach } from '../../etcd/calls/value-pages';
-import type { EtcdClient } from '../../etcd/client/client';
-import { nextKey } from '../../etcd/ranges';
+import { countIn, rangeAround } from '../cluster/key-counts';
 import type { ServerLimits } from '../cluster/server-limits';
+import type { Target } from '../cluster/target';
 import { sharedLength, writesOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
 
@@ -47,8 +45,8 @@ export function* batchesOf(rows: Rows, indexes: Uint32Array, size: BatchSize): G
   if (end > start) yield ordered.subarray(start);
 }
 
-export interface LayoutNeeds {
-  readonly client: EtcdClient;
+interface LayoutNeeds {
+  readonly target: Target;
   readonly limits: ServerLimits;
   readonly mayNest: boolean;
   readonly signal: AbortSignal;
@@ -78,7 +76,7 @@ async function nestedLayout(
   rows: Rows,
   indexes: Uint32Array,
   total: BatchSize,
-  { client, limits, signal }: LayoutNeeds,
+  { target, limits, signal }: LayoutNeeds,
 ): Promise<Layout | null> {
   const limit = await limits.operations(
     Math.max(BATCH.operations, 2 * Math.ceil(Math.sqrt(total.operations)) + 2),
@@ -94,19 +92,13 @@ async function nestedLayout(
     2 * outer * FRAMING,
   );
   if (!(await limits.allowsBytes(total.bytes + guard, signal))) return null;
-  try {
-    const counts = await readEach(ranges, async (each) => {
-      const { count } = await range(client, { ...each, countOnly: true }, { signal });
-      return { result: Number(count), bytes: 0 };
-    });
-    return counts.reduce((sum, count) => sum + count) <= MAX_GUARDED_KEYS
-      ? { kind: 'nested', size, ranges }
-      : null;
-  } catch (error) {
-    // The user may read the keys, but not all that lies between them.
-    if (isRefusal(error)) return null;
-    throw error;
-  }
+  const counts = await readEach(ranges, async (each) => ({
+    result: await countIn(target, each, signal),
+    bytes: 0,
+  }));
+  return counts.reduce((sum, count) => sum + count) <= MAX_GUARDED_KEYS
+    ? { kind: 'nested', size, ranges }
+    : null;
 }
 
 /** Up to `max` ranges that cover the keys. It cuts where neighbours share the least, since other keys are most likely there. */
@@ -121,8 +113,5 @@ function rangesAround(keys: readonly Uint8Array[], max: number): KeyRange[] {
     .slice(0, max)
     .map(({ at }) => at)
     .sort((some, other) => some - other);
-  return starts.flatMap((start, at) => {
-    const [first, last] = [sorted[start], sorted[(starts[at + 1] ?? sorted.length) - 1]];
-    return first && last ? { key: new Uint8Array(first), rangeEnd: nextKey(last) } : [];
-  });
+  return starts.map((start, at) => rangeAround(sorted.slice(start, starts[at + 1])));
 }

@@ -69,6 +69,7 @@ export class Run {
       const answer = await txn(this.target.client, request, {
         unsent: signal,
         recheck,
+        requestBytes: indexes.reduce((sum, index) => sum + this.rows.weightAt(index), 0),
         ...this.target.expected,
       });
       if (this.unsure.size === 0) this.#unanswered = null;

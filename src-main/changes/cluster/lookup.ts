@@ -1,12 +1,11 @@
 import type { Entry } from '../../base/bytes/entry';
 import type { Disposable } from '../../base/lifecycle';
-import { isRefusal } from '../../etcd/calls/grants';
 import { range } from '../../etcd/calls/kv';
 import { readEach } from '../../etcd/calls/value-pages';
 import type { CallOptions } from '../../etcd/client/call-options';
 import { VALUE_DEADLINE } from '../../etcd/limits';
-import { nextKey } from '../../etcd/ranges';
 import { Cursor } from './cursor';
+import { countIn, rangeAround } from './key-counts';
 import type { Target } from './target';
 
 /** Tells what some keys hold now. */
@@ -31,7 +30,7 @@ const ANSWER_BYTES = 8 * 2 ** 20;
 /** Reads the keys' folder in pages if they are a good part of it, and otherwise each key by itself. */
 export async function openLookup(target: Target, sought: Sought, signal: AbortSignal): Promise<Lookup> {
   const { count } = sought;
-  if (count <= FEW || !sought.isSorted) return singleReads(target, { signal });
+  if (count <= FEW || !sought.isSorted) return singleReads(target, signal);
   const { connection, sources } = target;
   const folder = await sources.open({ kind: 'connection', connection, prefix: sought.prefix }, signal);
   try {
@@ -42,7 +41,7 @@ export async function openLookup(target: Target, sought: Sought, signal: AbortSi
   }
   if (folder.isPartial || folder.count > KEYS_PER_CALL * count) {
     await folder.dispose();
-    return singleReads(target, { signal });
+    return singleReads(target, signal);
   }
   const cursor = new Cursor(folder.pages({ signal }));
   return {
@@ -67,17 +66,17 @@ async function findInPages(cursor: Cursor, keys: readonly Uint8Array[]): Promise
 }
 
 /** Reads each key by a call of its own, in any order. */
-function singleReads(target: Target, options: CallOptions): Lookup {
+function singleReads(target: Target, signal: AbortSignal): Lookup {
   /** Whether the last answer was cut, so that its keys are known not to be all absent. */
   let wasCut = false;
   return {
     async find(keys) {
-      if (keys.length > FEW && !wasCut && (await areAbsent(target, keys, options)))
+      if (keys.length > FEW && !wasCut && (await countIn(target, rangeAround(keys), signal)) === 0)
         return keys.map(() => null);
       const found: (Entry | null)[] = [];
       for (let bytes = 0; found.length < keys.length && bytes < ANSWER_BYTES;) {
         const some = keys.slice(found.length, found.length + (bytes > 1024 * found.length ? FEW : 4 * FEW));
-        for (const entry of await readEach(some, (key) => readKey(target, key, 0n, options), 1000)) {
+        for (const entry of await readEach(some, (key) => readKey(target, key, 0n, { signal }), 1000)) {
           found.push(entry);
           bytes += entry?.value.length ?? 0;
         }
@@ -94,28 +93,6 @@ export async function readKey(target: Target, key: Uint8Array, revision: bigint,
   const { kvs, header } = await range(target.client, { key, revision }, { ...VALUE_DEADLINE, ...options });
   target.noteRead(header?.revision ?? 0n);
   return { result: kvs[0] ?? null, bytes: kvs[0]?.value.length ?? 0 };
-}
-
-/** One count tells that, if there is no other key between them. */
-async function areAbsent(
-  target: Target,
-  keys: readonly Uint8Array[],
-  options: CallOptions,
-): Promise<boolean> {
-  const key = keys.reduce((least, each) => (Buffer.compare(each, least) < 0 ? each : least));
-  const last = keys.reduce((most, each) => (Buffer.compare(each, most) > 0 ? each : most));
-  try {
-    const { count, header } = await range(
-      target.client,
-      { key, rangeEnd: nextKey(last), countOnly: true },
-      options,
-    );
-    target.noteRead(header?.revision ?? 0n);
-    return count === 0n;
-  } catch (error) {
-    if (isRefusal(error)) return false;
-    throw error;
-  }
 }
 
 /** Yields items with what their keys hold, a part at a time. */

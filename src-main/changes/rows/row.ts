@@ -43,6 +43,7 @@ export function holds(key: Pick<Previous, 'value' | 'lease'> | null, content: Co
 }
 
 export function withoutPrevious(row: Row): Row {
+  if (!row.before && !row.from) return row;
   const cut = ({ key, before, after }: KeyWrite) => ({
     key,
     before: before && { ...before, value: null },

@@ -11,6 +11,8 @@ export interface CallOptions extends ExpectedCluster {
   readonly heldAs?: string;
   /** A client runs this before it sends a call that had to wait. When it throws, the call is not sent. */
   readonly recheck?: () => Promise<void>;
+  /** An upper bound for the size of a write. It spares a client encoding the request twice, to allow for its upload. */
+  readonly requestBytes?: number;
   /** Milliseconds; the channel's default when omitted. Every call has a deadline. */
   readonly deadlineMs?: number;
   /**

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Failure } from '../../../src-main/base/failure';
-import { compare, fill, move, numbered, read } from '../../support/changes/requests';
+import { compare, copy, fill, move, numbered, read } from '../../support/changes/requests';
 import { serveChanges, type ServedChanges } from '../../support/changes/served-changes';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { forTest } from '../../support/for-test';
@@ -61,6 +61,20 @@ it('batches leave a key that has changed, and going on can take it along', async
     ['done', 1],
     ['done', 99],
   ]);
+});
+
+it('a copy into an empty folder overwrites no key that appears there meanwhile', async () => {
+  const served = await start('vacant/a/');
+  const appeared = { k000080: 'theirs', k000090x: 'between' };
+  const other = await forTest(serveChanges(cluster.endpoints));
+  onWrites(served, async (at, send) => {
+    if (at < 4) await fill(other.client, 'vacant/b/', appeared);
+    return send();
+  });
+  expect(await served.run(copy('vacant/a/', 'vacant/b/'))).toMatchObject({
+    result: { written: 99, count: 1 },
+  });
+  expect(await read(served.client, 'vacant/b/')).toEqual({ ...KEYS, ...appeared });
 });
 
 it('a cancelled change counts exactly, and goes on after a restart from private files without previous values', async () => {

@@ -149,7 +149,7 @@ describe('a nested transaction among other writers', () => {
     expect(await read(served.client, 'b/')).toEqual(numbered(299));
   });
 
-  it('goes on in batches when a key between its own keeps changing', async () => {
+  it('goes on in batches when a key between its own keeps changing', { tags: ['long'] }, async () => {
     const served = await start();
     const plan = await served.plan({ kind: 'delete', source: folder('a/') });
     beforeNested(served, () => fill(served.client, 'a/', { k000298x: 'busy' }));
