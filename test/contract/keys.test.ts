@@ -294,13 +294,16 @@ describe.each(transports)('keys over %s', (_name, serve) => {
       });
     }
 
-    it('are copied only after an earlier save has gone out', async () => {
-      const { saved } = await heldSave('original/');
-      const copied = changes.apply(copyOf('original/', 'copy/', connection));
+    it('are copied only after an earlier save has gone out, which they do not overwrite', async () => {
+      await put(one, text('original/b'), 'copied', { kind: 'none' });
+      let saved: Promise<unknown> | undefined;
+      const job = await changes.start(copyOf('original/', 'copy/', connection), async () => {
+        ({ saved } = await heldSave('copy/'));
+      });
       await untilJobWaits();
       leaderLost = false;
       await saved;
-      expect(await copied).toMatchObject({ result: { written: 2 } });
+      expect(await endOf(job)).toMatchObject({ trouble: { failure: { code: 'KEYS_CHANGED' } } });
     });
 
     it('are deleted only after an earlier save has gone out', async () => {
