@@ -90,7 +90,9 @@ it('among several clusters, a name or the shell says which one is meant', async 
     quorate down --delete
     quorate down --delete 2>&1 || true
     eval "$(quorate env)"; quorate status --json`);
-  expect(said).toMatch(/^b: [^]*^a: [^]*^Stopped b[^]*“b” is not running[^]*^Deleted b[^]*another cluster than “a”[^]*"name":"a"/m);
+  expect(said).toMatch(
+    /^b: [^]*^a: [^]*^Stopped b[^]*“b” is not running[^]*^Deleted b[^]*another cluster than “a”[^]*"name":"a"/m,
+  );
 }, 120_000);
 
 it('down keeps a node that runs on deleted files, unless it is forced', async () => {
@@ -156,7 +158,7 @@ it('logs prints a stopped node, and follows a running one into the engine of a w
 
   await quorate('up');
   const { child, said, ended } = startCli(['logs', '--follow'], { env });
-  const wins = () => said.stdout.match(/"msg":"\w+ became leader/g)?.length;
+  const wins = () => said.stdout.match(/"msg": "\w+ became leader/g)?.length;
   await until('both runs are printed', () => wins() === 2);
   const window = await startServer(home.env(), []);
   home.closeAtEnd({ close: () => (window.child.kill(), window.ended) });
