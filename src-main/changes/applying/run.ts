@@ -65,7 +65,9 @@ export class Run {
     const { signal } = this.report;
     signal.throwIfAborted();
     try {
-      const recheck = async () => void (await this.check());
+      const recheck = async () => {
+        await this.check();
+      };
       const answer = await txn(this.target.client, request, {
         unsent: signal,
         recheck,

@@ -87,7 +87,7 @@ export class Journal implements Disposable {
       const isTooMany = this.#entries.size > this.budget.changes;
       if (entry === newest || !(isTooMany || (bytes > this.budget.bytes && bytesOf(entry) > 0))) continue;
       bytes -= bytesOf(entry);
-      if (isTooMany && !this.saved.has(entry.change.id)) this.#drop(entry);
+      if (!this.saved.has(entry.change.id)) this.#drop(entry);
       else if (entry.rows) {
         release(entry);
         entry.change = { ...entry.change, undo: 'tooLarge' };

@@ -41,7 +41,7 @@ export class Draft {
   fromPrefix: Uint8Array = new Uint8Array();
   readonly #isAlive = new Map<bigint, boolean>();
   /** The occupied keys that may yet move away, with their rows. */
-  readonly #occupied = new Map<string, number>();
+  readonly #occupied = new Map<string, Pick<Wanted, 'collision'> & { readonly index: number }>();
   readonly #yielder = new EventLoopYielder();
   #keptBytes = 0;
 
@@ -67,11 +67,13 @@ export class Draft {
     for (const index of rows.vacatingFirst(rows.where((each) => rows.is(each, 'moves')))) {
       const { from } = rows.at(index);
       const waiting = from?.after === null ? this.#occupied.get(nameOf(from.key)) : undefined;
-      if (waiting !== undefined) {
-        const isFreed = rows.is(index, 'checked');
-        rows.set(waiting, 'waits', true);
-        rows.set(waiting, 'checked', isFreed);
-        if (isFreed) rows.setKind(waiting, 'new');
+      if (waiting) {
+        rows.set(waiting.index, 'waits', true);
+        if (!rows.is(index, 'checked')) rows.set(waiting.index, 'checked', false);
+        else if (waiting.collision === 'occupied') {
+          rows.set(waiting.index, 'checked', true);
+          rows.setKind(waiting.index, 'new');
+        }
       }
       if (this.#yielder.isDue) await this.#yielder.yieldNow(this.options.signal);
     }
@@ -92,8 +94,9 @@ export class Draft {
       isChecked,
     );
     this.#keptBytes += this.rows.bytesAt(index);
-    if (row.collision === 'occupied' && row.from && startsWith(row.key, this.fromPrefix))
-      this.#occupied.set(nameOf(row.key), index);
+    const { key, before, from, collision } = row;
+    if (collision && before && from && startsWith(key, this.fromPrefix))
+      this.#occupied.set(nameOf(key), { index, collision });
   }
 
   #withLivingLeases(row: Wanted): Wanted {

@@ -108,6 +108,15 @@ it('a key never moves onto one that was told to stay', async () => {
   expect(await get('stay/')).toEqual({ x: '1', 'in/x': '2' });
 });
 
+it('an overlapping move is undone over a key that has changed since', async () => {
+  const keys = { x: '1', 'in/x': '2' };
+  await put('back/', keys);
+  const { change } = await served.run(move('back/', 'back/in/'));
+  await put('back/', { 'in/in/x': 'edited' });
+  await served.run({ kind: 'undo', change, collisions: 'overwrite' });
+  expect(await get('back/')).toEqual(keys);
+});
+
 it('one transaction writes nothing when a key has changed since the plan', async () => {
   await put('late/', { a: '1', b: '2' });
   const plan = await served.plan({ kind: 'delete', source: folder('late/') });

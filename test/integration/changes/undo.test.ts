@@ -123,7 +123,7 @@ it('a change beyond the budget says so in its plan, and newer changes push older
   for (const name of 'abc') ids.push(await save(`budget/${name}`, 'x'.repeat(2000), small));
   expect([change, ...ids].map((id) => undoOf(small, id))).toEqual([
     undefined,
-    'tooLarge',
+    undefined,
     'possible',
     'possible',
   ]);
