@@ -34,6 +34,7 @@ const json = '{\n"a":1}';
 const stubs = { KeyMenu: true, UiDialog: { props: ['open'], template: '<div v-if="open"><slot /></div>' } };
 
 withoutFormats();
+answerAlways(fakeEngine.values.obstacle, () => Promise.resolve(null));
 answerAlways(fakeEngine.values.decode, ({ value }) =>
   Promise.resolve(value[0] === 0x1f ? { ...undecoded, steps: ['gzip'], content: bytes(json) } : undecoded),
 );
