@@ -21,6 +21,7 @@ export async function wholeText(input: FileInput): Promise<string> {
     throw new Failure('KEY_FILE_TOO_LARGE', { name: input.name, limitMib: MAX_CONFIG_MIB });
   let text = '';
   for await (const piece of input.text()) text += piece;
+  if (text.trim() === '') throw input.damaged(1, 'empty');
   return text;
 }
 

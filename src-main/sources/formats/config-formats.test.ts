@@ -119,6 +119,8 @@ it.each([
   ['json', '{\n"a": {\n"b": "cu', 3, 'cut'],
   ['json', '{\n"a": "\\ud800"}', 2, 'encoding'],
   ['json', '['.repeat(50_000), 1, 'tooDeep'],
+  ['yaml', '', 1, 'empty'],
+  ['env', '\ufeff\r\n', 1, 'empty'],
   ['env', 'A=1\nno sign here\n', 2, 'syntax'],
   ['env', 'A="1\n2"\nB="open\nC=3\n', 3, 'syntax'],
   ['properties', 'a=1\npath=C:\\users\n', 2, 'encoding'],

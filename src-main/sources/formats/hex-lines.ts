@@ -14,7 +14,7 @@ export const readEtcdctlHex = pairReader((input, text, line) => {
 /** Reads two lines for each key: the key, then its value. An empty value is an empty line. */
 function pairReader(decode: (input: FileInput, text: string, line: number) => Uint8Array): Reader {
   return async function* (input) {
-    let line = 0;
+    let [line, isEmpty] = [0, true];
     let key: Uint8Array | null = null;
     for await (const lines of input.lines()) {
       const page: FileEntry[] = [];
@@ -23,8 +23,10 @@ function pairReader(decode: (input: FileInput, text: string, line: number) => Ui
         if (key) page.push({ key, value: bytes, line: line - 1 });
         key = key || bytes.length === 0 ? null : bytes;
       }
+      isEmpty &&= page.length === 0;
       yield page;
     }
     if (key) throw input.damaged(line, 'cut');
+    if (isEmpty) throw input.damaged(1, 'empty');
   };
 }

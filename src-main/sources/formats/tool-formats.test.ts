@@ -81,6 +81,7 @@ it.each([
   ['csv', 'Key,Value\n/a,1\n/b,"open\n/c,3\n', 3, 'quotes'],
   ['csv', 'Key,Value\n/a,{"b":1}\n', 2, 'quotes'],
   ['csv', 'Key,Value,Value Encoding\n/a,a?k=,base64\n', 2, 'encoding'],
+  ['workbench', '\n', 1, 'empty'],
   ['workbench', '2F61\n686\n', 2, 'encoding'],
   ['workbench', '2F61\n6869\n2F62\n', 3, 'cut'],
   ['etcdctl-hex', '\\x2f\\x61\n6869\n', 2, 'encoding'],

@@ -23,7 +23,7 @@ export const MAX_NESTING = 100;
 const MAX_EXPANDED = 128 * 2 ** 20;
 const NODE_COST = 64;
 
-/** A reader that gives one key for each leaf. `parse` returns null for an empty file. */
+/** A reader that gives one key for each leaf. `parse` returns null for a file with only comments. */
 export function treeReader(
   parse: (text: string, input: FileInput) => Promise<Tree | null> | Tree | null,
 ): Reader {

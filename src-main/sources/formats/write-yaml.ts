@@ -19,13 +19,16 @@ const MAX_NAME = 1000;
 /** Nested YAML, in which folders are mappings. */
 export async function* writeYaml(input: ExportInput, options: FormatOptions): AsyncIterable<string> {
   const nesting = new Nesting(input.prefix, options);
+  let keys = 0;
   yield* piecesOf(input.pages(), (entry) => {
+    keys++;
     const { level, opened, name, value } = nesting.place(entry);
     const names = [...opened, name].map(scalarOf);
     if (names.some(({ length }) => length > MAX_NAME)) throw cannotHold(entry.key, 'keyTooLong');
     const lines = names.map((each, at) => `${indent(level + at)}${each}:`);
     return `${lines.join('\n')} ${valueOf(value, nesting.level + 1)}\n`;
   });
+  if (keys === 0) yield '{}\n';
 }
 
 function indent(level: number): string {

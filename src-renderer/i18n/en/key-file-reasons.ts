@@ -6,6 +6,7 @@ export const damage = {
   cut: 'the file ends too early',
   more: 'etcdctl wrote only the first keys ("more": true), so repeat the command without --limit',
   noValues: 'it has no values, as after --keys-only or --count-only',
+  empty: 'the file is empty',
   emptyKey: 'the key is empty',
   tooLong: 'it is too long',
   tooMany: 'the file has too many entries for this format',

@@ -12,6 +12,8 @@ export const damageReasons = [
   'more',
   /** etcdctl wrote it with `--keys-only` or `--count-only`. */
   'noValues',
+  /** It has no text, as a failed export leaves it. An import could remove every key for it. */
+  'empty',
   'emptyKey',
   /** A line or an entry is beyond the limit. */
   'tooLong',
