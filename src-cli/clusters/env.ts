@@ -28,7 +28,7 @@ export const env: Run<Options> = async ({ options, output, signal }) => {
     const flags = readFlags(options, isLocal ? {} : process.env);
     const choice = chooseConnection(known, options, flags, clusterOfShell(running, process.env) ? process.env : {});
     if (choice.cluster) refuseStopped(choice.cluster);
-    const connection = await connect(engine, choice, signal);
+    const connection = await connect(engine, choice);
     const found = await engine.etcdctl.environment({ connection }, { signal });
     return { ...found, password: choice.user === null ? null : choice.password };
   });

@@ -41,7 +41,7 @@ export async function withConnections<T>(
       const choice = chooseConnection(known, named, { ...given, password }, process.env);
       if (choice.ref === null && choice.user !== null && password === null)
         throw new PasswordNeeded(choice.user, name);
-      const found = reached.get(name) ?? { connection: await connect(engine, choice, signal), choice };
+      const found = reached.get(name) ?? { connection: await connect(engine, choice), choice };
       reached.set(name, found);
       return found;
     });
@@ -77,11 +77,10 @@ export async function knownTo(engine: EngineClient, signal: AbortSignal): Promis
   return { clusters, connections };
 }
 
-/** The engine's own connection, or an unsaved one that lasts as long as the command is connected. */
+/** The engine's own connection, or an unsaved one that lasts as long as the command is connected, so that it can still cancel its job. */
 export async function connect(
   engine: EngineClient,
   choice: Choice,
-  signal: AbortSignal,
 ): Promise<ConnectionRef> {
   const { ref, endpoints, tls, roundTripMs, user, password } = choice;
   if (ref) return ref;
@@ -91,7 +90,7 @@ export async function connect(
     user: user === null ? null : { name: user, password: password ?? '' },
     ...(roundTripMs !== undefined && { roundTripMs }),
   };
-  const opened = await (await engine.connections.open({ spec }, { signal })).next();
+  const opened = await (await engine.connections.open({ spec })).next();
   if (opened.done) throw new Error('The connection ended before it opened.');
   return opened.value;
 }

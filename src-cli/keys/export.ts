@@ -55,9 +55,9 @@ export async function exportTo(
     },
     engineFor(options.secrets === undefined),
   );
-  await file.deliver();
+  await file.deliver?.();
   if (only) output.note(words.partial);
-  if (path === '-') output.note(words.exported(count, revision, null));
+  if (file.deliver) output.note(words.exported(count, revision, null));
   else
     await output.result({ file: path, format, keys: count, bytes, masked, revision }, () =>
       words.exported(count, revision, path),

@@ -41,11 +41,10 @@ export async function inputFile(path: string, invocation: Invocation): Promise<K
   return file;
 }
 
-/** The path that the engine is to write, and what passes the file on once it is written. */
+/** The path that the engine is to write, and for a pipe what passes the file on once it is written. */
 export async function outputFile(path: string, invocation: Invocation) {
   const kind = await kindOf(path);
-  if (kind !== 'pipe')
-    return { path: kind === 'file' ? await realpath(path) : resolve(path), deliver: () => Promise.resolve() };
+  if (kind !== 'pipe') return { path: kind === 'file' ? await realpath(path) : resolve(path), deliver: null };
   const written = await temporaryPath(invocation);
   const { output, signal } = invocation;
   async function deliver(): Promise<void> {

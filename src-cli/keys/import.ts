@@ -1,3 +1,4 @@
+import { configFormats } from '@shared/contract/key-formats';
 import type { FileSource } from '@shared/contract/sources';
 import type { EngineClient } from '../../src-main/control/client';
 import type { Invocation, Run } from '../frame/action';
@@ -36,14 +37,19 @@ export async function importFrom(
   });
 }
 
-/** `--prune` must know the prefix that the file stands for. */
+const SLASH = Uint8Array.of(0x2f);
+
+/** A file whose keys keep their names. Refuses one that has only the names below a prefix, and `--prune` without a known prefix. */
 async function inPlace(
   engine: EngineClient,
   source: FileSource,
   invocation: Invocation<WriteOptions>,
 ): Promise<FileSource> {
+  const { name } = source.file;
+  if (configFormats.includes(source.format) && !(await prefixOfFile(engine, source, SLASH, invocation)))
+    throw new CommandError('USAGE', words.relative(name), words.prefixNext);
   if (!invocation.options.prune) return source;
   const prefix = await prefixOfFile(engine, source, null, invocation);
-  if (!prefix) throw new CommandError('USAGE', words.pruneWhere(source.file.name), words.pruneWhereNext);
+  if (!prefix) throw new CommandError('USAGE', words.pruneWhere(name), words.prefixNext);
   return { ...source, prefix };
 }

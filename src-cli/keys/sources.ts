@@ -75,7 +75,7 @@ export async function prefixOfFile(
 ): Promise<Uint8Array | null> {
   if (options.from !== undefined) return source.prefix;
   const { prefix, common } = await engine.sources.inspect({ source }, { signal });
-  return prefix ?? (other && startsWith(common, other) ? other : null);
+  return !prefix?.length && other && startsWith(common, other) ? other : prefix;
 }
 
 /** A file whose keys line up with those of the prefix `other`. */

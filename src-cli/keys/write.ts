@@ -100,8 +100,8 @@ async function apply(engine: EngineClient, plan: ReadyPlan, name: string, invoca
     return FINDING;
   }
   const stopped = words.stopped(ended.progress?.done ?? 0, differencesIn(plan));
-  if (ended.status.state === 'failed') throw errorOf(ended.status.trouble, `${stopped}\n${words.goOn}`);
   // After an interruption, no error is shown.
   if (signal.aborted) output.note(`${stopped}\n${words.goOn}`);
+  if (ended.status.state === 'failed') throw errorOf(ended.status.trouble, `${stopped}\n${words.goOn}`);
   throw new CommandError('CANCELLED', stopped, words.goOn);
 }

@@ -87,7 +87,8 @@ After an interruption, run the same command again. It writes only what is missin
   notForFile: (flag: string) => `${flag} does not apply when the target is a file.`,
   pruneWhere: (name: string) =>
     `“${name}” names no prefix, so --prune would delete all other keys of the cluster.`,
-  pruneWhereNext: 'Name the prefix with --prefix. For all keys, give --prefix "".',
+  relative: (name: string) => `“${name}” does not say under which prefix its keys belong.`,
+  prefixNext: 'Name the prefix with --prefix. If there is none, give --prefix "".',
   place: (cluster: string, prefix: string) => (prefix === '' ? cluster : `${cluster}:${prefix}`),
 
   reading: (name: string) => `Reading ${name}…`,

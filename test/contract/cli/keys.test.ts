@@ -70,7 +70,10 @@ it('a file without a prefix is put under one, and prunes nothing else', { tags: 
   const file = join(cluster.data, '.env');
   await writeFile(file, 'PORT=0080\n');
   await put({ '/env/OLD': '1', '/outside': '1' });
-  expect((await quorate('import', file, '--prune', '--yes')).code).toBe(2);
+  expect((await quorate('import', file, '--yes')).stderr).toContain('--prefix');
+  const csv = join(cluster.data, 'env.csv');
+  await quorate('export', '/env/', '-o', csv);
+  expect((await quorate('import', csv, '--prune', '--yes')).stderr).toContain('--prefix');
   expect((await quorate('import', file, '--prefix', '/env/', '--prune', '--dry-run')).stdout).toBe(
     '- /env/OLD\n+ /env/PORT\n1 added, 0 changed, 1 removed, 0 equal\n',
   );
