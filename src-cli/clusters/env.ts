@@ -26,7 +26,12 @@ export const env: Run<Options> = async ({ options, output, signal }) => {
     const running = known.clusters.filter(isRunning);
     const isLocal = options.endpoints === undefined && running.length > 0;
     const flags = readFlags(options, isLocal ? {} : process.env);
-    const choice = chooseConnection(known, options, flags, clusterOfShell(running, process.env) ? process.env : {});
+    const choice = chooseConnection(
+      known,
+      options,
+      flags,
+      clusterOfShell(running, process.env) ? process.env : {},
+    );
     if (choice.cluster) refuseStopped(choice.cluster);
     const connection = await connect(engine, choice);
     const found = await engine.etcdctl.environment({ connection }, { signal });

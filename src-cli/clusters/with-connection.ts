@@ -78,10 +78,7 @@ export async function knownTo(engine: EngineClient, signal: AbortSignal): Promis
 }
 
 /** The engine's own connection, or an unsaved one that lasts as long as the command is connected, so that it can still cancel its job. */
-export async function connect(
-  engine: EngineClient,
-  choice: Choice,
-): Promise<ConnectionRef> {
+export async function connect(engine: EngineClient, choice: Choice): Promise<ConnectionRef> {
   const { ref, endpoints, tls, roundTripMs, user, password } = choice;
   if (ref) return ref;
   const spec = {

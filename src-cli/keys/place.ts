@@ -13,14 +13,14 @@ export interface PrefixPlace {
   readonly revision?: string;
 }
 
-export interface FilePlace {
+interface FilePlace {
   readonly kind: 'file';
   /** As typed; `-` is standard input or output. */
   readonly path: string;
 }
 
 /** Where keys are, as the command line says it. */
-export type Place = PrefixPlace | FilePlace;
+type Place = PrefixPlace | FilePlace;
 
 const LOOKS_LIKE_PATH = /^(?:-$|\.\.?[/\\]|[a-z]:\\(?!x[\da-f]{2}))/i;
 const EXTENSION = /\.(?:jsonl?|ya?ml|csv|env|properties|ewkv|txt|sh)$/i;

@@ -20,7 +20,7 @@ export interface FileOptions extends ConnectionOptions {
 }
 
 /** A prefix of a connection, and what the user calls it. */
-export interface Named {
+interface Named {
   readonly source: ConnectionSource;
   readonly name: string;
 }

@@ -11,7 +11,7 @@ import type { rangeRequest } from './request';
 const MAX_PAGES = 8;
 
 /** The first keys of a range. */
-export interface FirstKeys {
+interface FirstKeys {
   readonly kvs: readonly KeyValue[];
   /** Of the whole range. */
   readonly count: number;

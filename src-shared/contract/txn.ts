@@ -125,7 +125,6 @@ const keyRow = v.object({
   version: decimal,
   lease: v.nullable(v.string()),
 });
-export type KeyRow = v.InferOutput<typeof keyRow>;
 
 /**
  * `count` is how many keys a get found in its range, a put replaced or a del deleted; null for a put whose previous value was not
