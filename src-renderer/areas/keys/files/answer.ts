@@ -1,6 +1,11 @@
 import { computed, shallowRef, watch } from 'vue';
 import { readAgainOnReconnect } from '../../../rpc/read-again';
 
+interface Outcome<Answer> {
+  readonly answer?: Answer;
+  readonly error?: unknown;
+}
+
 /**
  * The answer to a read, which is repeated when its input changes. An earlier call is cancelled, and its answer is dropped
  * at once. Nothing is asked while the input is null.
@@ -10,7 +15,7 @@ export function useAnswer<Input, Answer>(
   ask: (input: Input, signal: AbortSignal) => Promise<Answer>,
 ) {
   const input = computed(inputOf);
-  const outcome = shallowRef<{ readonly answer?: Answer; readonly error?: unknown } | null>(null);
+  const outcome = shallowRef<Outcome<Answer> | null>(null);
   const tries = shallowRef(0);
   watch(
     [input, tries],
@@ -19,7 +24,7 @@ export function useAnswer<Input, Answer>(
       if (now === null) return;
       const abort = new AbortController();
       onCleanup(() => abort.abort());
-      const settle = (result: typeof outcome.value) => {
+      const settle = (result: Outcome<Answer>) => {
         if (!abort.signal.aborted) outcome.value = result;
       };
       ask(now, abort.signal).then(

@@ -1,4 +1,3 @@
-import { ORPCError } from '@orpc/client';
 import type { EventRow } from '@shared/contract/watch';
 import { afterEach, expect, it, vi } from 'vitest';
 import { closeReview, openedReview } from '../../../changes/review';
@@ -50,9 +49,7 @@ it('keys outside the watch are included, and the review says so', async () => {
 it('after a compaction the logged changes are undone, and the review says what is left out', async () => {
   fakeEngine.watch.undoEdits.mockResolvedValue({ edits: [logged], leftOut: 2, isWhole: false });
   const data = { revision: '8', compacted: null };
-  fakeEngine.history.transaction.mockRejectedValue(
-    new ORPCError('REVISION_COMPACTED', { data, defined: true }),
-  );
+  fakeEngine.history.transaction.mockRejectedValue({ code: 'REVISION_COMPACTED', data });
   await undo();
   expect(openedReview.value).toMatchObject({
     request: { edits: [logged] },
