@@ -78,6 +78,18 @@ describe('the deletion of a folder', () => {
     expect(calls.removePrefix.mock.lastCall?.[0].keepsValues).toBe(false);
   });
 
+  it.each([true, false])(
+    'that is confirmed during its check goes on only if it can be undone: %s',
+    async (fits) => {
+      let answer = (): void => undefined;
+      calls.fitsUndo.mockReturnValue(new Promise((resolve) => (answer = () => resolve(fits))));
+      await (await show(42)).submit();
+      answer();
+      await flushPromises();
+      expect(calls.removePrefix).toHaveBeenCalledTimes(fits ? 1 : 0);
+    },
+  );
+
   it('waits for the check of its size, unless the user goes on without Undo', async () => {
     calls.fitsUndo.mockReturnValue(new Promise(() => undefined));
     const { button, submit } = await show(42);

@@ -72,7 +72,12 @@ const hasEdits = computed(() => edited.some((key) => startsWith(key, prefix)));
 
 /** Whether the deletion can be undone; null while that is checked. */
 const canUndo = ref<boolean | null>(null);
-watch(counting, () => (canUndo.value = null));
+/** Whether the user has confirmed during that check. */
+const awaitsCheck = ref(false);
+watch(counting, () => {
+  canUndo.value = null;
+  awaitsCheck.value = false;
+});
 const removal = () => ({ ...folder(), keepsValues: canUndo.value === true });
 
 const typed = ref('');
@@ -105,7 +110,6 @@ const ready = computed(
     counted.value !== null &&
     counted.value.count > 0 &&
     !counting.value &&
-    canUndo.value !== null &&
     !starting.value &&
     (!mustType.value || typed.value === name),
 );
@@ -118,7 +122,15 @@ const submitText = computed(() => {
 async function confirm(): Promise<void> {
   const confirmed = counted.value;
   if (!confirmed || !ready.value) return;
-  await attempt(() => (inBatches.value ? removeInBatches(confirmed) : remove(confirmed)));
+  if (canUndo.value === null) awaitsCheck.value = true;
+  else await attempt(() => (inBatches.value ? removeInBatches(confirmed) : remove(confirmed)));
+}
+/** A deletion that cannot be undone must be confirmed after the dialog has said so. */
+function takeCheck(fits: boolean): void {
+  const goesOn = fits && awaitsCheck.value;
+  canUndo.value = fits;
+  awaitsCheck.value = false;
+  if (goesOn) void confirm();
 }
 async function remove(confirmed: Counted): Promise<void> {
   const result = await engine.keys.removePrefix({ connection, ...removal(), confirmed }, sender);
@@ -252,7 +264,8 @@ watch(
         v-if="counted && !gone && !counting"
         :connection="connection"
         :folder="folder()"
-        @known="(fits) => (canUndo = fits)"
+        :count="counted.count"
+        @known="takeCheck"
       />
       <KubernetesWarning :connection="connection" />
       <UnfinishedJobs :keys="name" deletes />
@@ -294,7 +307,7 @@ watch(
           variant="danger"
           type="submit"
           :form="form"
-          :busy="busy || starting"
+          :busy="busy || starting || awaitsCheck"
           :disabled="!ready"
         >
           {{ submitText }}

@@ -1,14 +1,18 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type KeyFolder, MAX_UNDONE_FOLDER } from '@shared/contract/keys';
-import { onScopeDispose, ref } from 'vue';
+import { onMounted, onScopeDispose, ref } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { formatBytes, formatNumber } from '../../words/format';
 
 /** Finds out whether a folder's deletion can be undone, and says so. That reads the values, so the user can skip it. */
-const { connection, folder } = defineProps<{ connection: ConnectionRef; folder: KeyFolder }>();
+const { connection, folder, count } = defineProps<{
+  connection: ConnectionRef;
+  folder: KeyFolder;
+  count: number;
+}>();
 const emit = defineEmits<{ known: [canUndo: boolean] }>();
 const abort = new AbortController();
 onScopeDispose(() => abort.abort());
@@ -22,10 +26,16 @@ function settle(now: typeof outcome.value): void {
   outcome.value = now;
   emit('known', now === 'fits');
 }
-engine.keys.fitsUndo({ connection, ...folder }, { signal: abort.signal }).then(
-  (fits) => settle(fits ? 'fits' : 'tooLarge'),
-  () => settle('unchecked'),
-);
+onMounted(async () => {
+  try {
+    const fits =
+      count <= MAX_UNDONE_FOLDER.keys &&
+      (await engine.keys.fitsUndo({ connection, ...folder }, { signal: abort.signal }));
+    settle(fits ? 'fits' : 'tooLarge');
+  } catch {
+    settle('unchecked');
+  }
+});
 </script>
 
 <template>

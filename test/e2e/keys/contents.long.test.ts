@@ -119,6 +119,8 @@ it('a folder is duplicated by keyboard, around a key that exists', async () => {
   await keyboard.fill(field('New prefix'), '/copy/\n');
   await keyboard.tabTo(page.getByRole('radio', { name: 'Stop' }));
   await keyboard.press('ArrowRight');
+  await page.getByRole('radio', { name: 'Skip' }).and(page.locator(':focus')).waitFor();
+  await keyboard.press('Space');
   await page.getByRole('button', { name: 'Copy 3 keys to', disabled: false }).waitFor();
   await keyboard.press('ControlOrMeta+Enter');
   await says('Copied 3 keys');
