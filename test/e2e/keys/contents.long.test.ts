@@ -123,7 +123,7 @@ it('a folder is duplicated by keyboard, around a key that exists', async () => {
   await keyboard.press('Space');
   await page.getByRole('button', { name: 'Copy 3 keys to', disabled: false }).waitFor();
   await keyboard.press('ControlOrMeta+Enter');
-  await says('Copied 3 keys');
+  await page.getByText('Copied 3 keys').first().waitFor();
   await closed();
   expect(await etcdctl('get', '/copy/config.toml')).toContain('mine');
 });
