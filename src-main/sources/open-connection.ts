@@ -16,8 +16,8 @@ import { countIn, keyTest, type ReadAt, survey, type Wanted } from './connection
 /** The hits of a search by its ID; null when it is no longer kept. */
 export type FindHits = (search: string) => readonly { readonly key: Uint8Array }[] | null;
 
-/** Larger pages save little, and block the event loop while they are decoded. */
-const PAGE_KEYS = 10_000;
+/** Larger pages save few calls, and their keys outlive more garbage collections. */
+const PAGE_KEYS = 5000;
 /** For fewer keys, larger pages are not worth a count of the whole cluster. */
 const MANY_KEYS = 2000;
 
