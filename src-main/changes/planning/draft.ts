@@ -6,7 +6,7 @@ import { leaseTimeToLive } from '../../etcd/calls/lease';
 import { readEach } from '../../etcd/calls/value-pages';
 import type { Target } from '../cluster/target';
 import { NamedKeys } from '../rows/naming';
-import { holds, nameOf, type Row, withoutPrevious, writesOf } from '../rows/row';
+import { holds, nameOf, type Row, withoutPrevious, withoutValue, writesOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
 
 /** A row that a request asks for. */
@@ -27,8 +27,10 @@ export interface DraftOptions {
   readonly onProgress: (read: number, total: number | null) => void;
 }
 
-/** A larger value of an equal row is not kept. Bytes. */
-const SHOWN_BYTES = 4096;
+/** An equal row keeps its value only if it is small, and among the first rows. */
+const SHOWN = { bytes: 4096, rows: 10_000 };
+/** Rows between two looks at the clock. */
+const CLOCK_EVERY = 64;
 /** The leases whose state is remembered. */
 const MAX_LEASES = 100_000;
 
@@ -54,7 +56,8 @@ export class Draft {
     await this.#learnLeases(wanted);
     for (const row of wanted) {
       this.#add(this.#withLivingLeases(row));
-      if (this.#yielder.isDue) await this.#yielder.yieldNow(this.options.signal);
+      if (this.rows.length % CLOCK_EVERY === 0 && this.#yielder.isDue)
+        await this.#yielder.yieldNow(this.options.signal);
     }
     this.options.onProgress(this.rows.length, this.total);
   }
@@ -82,9 +85,14 @@ export class Draft {
   #add(row: Wanted): void {
     const kind = kindOf(row);
     if (kind === 'equal') {
-      const { key, before, from } = row;
-      const equal = { key, before, after: null, from: from && { key: from.key, before: null, after: null } };
-      this.rows.add((before?.size ?? 0) > SHOWN_BYTES ? withoutPrevious(equal) : equal, kind, false);
+      const { key, from } = row;
+      const isShown = this.rows.length < SHOWN.rows && (row.before?.size ?? 0) <= SHOWN.bytes;
+      const before = isShown ? row.before : withoutValue(row.before);
+      this.rows.add(
+        { key, before, after: null, from: from && { key: from.key, before: null, after: null } },
+        kind,
+        false,
+      );
       return;
     }
     const isChecked = kind !== 'collision' || this.options.collisions === 'overwrite';
@@ -115,15 +123,14 @@ export class Draft {
     if (!target) return;
     if (this.#isAlive.size > MAX_LEASES) this.#isAlive.clear();
     const unknown = new Set<bigint>();
-    for (const row of wanted)
-      for (const lease of [row.after?.lease, row.from?.after?.lease])
-        if (
-          lease &&
-          lease !== row.before?.lease &&
-          lease !== row.from?.before?.lease &&
-          !this.#isAlive.has(lease)
-        )
-          unknown.add(lease);
+    const note = ({ before, from }: Row, lease = 0n) => {
+      const isKnown = lease === 0n || lease === before?.lease || lease === from?.before?.lease;
+      if (!isKnown && !this.#isAlive.has(lease)) unknown.add(lease);
+    };
+    for (const row of wanted) {
+      note(row, row.after?.lease);
+      note(row, row.from?.after?.lease);
+    }
     await readEach([...unknown], async (id) => {
       try {
         await leaseTimeToLive(target.client, id, { signal });

@@ -20,7 +20,11 @@ export function renaming(from: Uint8Array, to: Uint8Array): Rename {
   if (Buffer.compare(from, to) === 0) return (key) => key;
   return (key) => {
     if (to.length === 0 && key.length === from.length) throw new Failure('KEY_EMPTY', {});
-    return Buffer.concat([to, key.subarray(from.length)]);
+    // Buffer.concat would need a view of each key, which costs more than copying its few bytes.
+    const renamed = Buffer.allocUnsafe(to.length + key.length - from.length);
+    renamed.set(to);
+    for (let at = from.length; at < key.length; at++) renamed[to.length + at - from.length] = key[at] ?? 0;
+    return renamed;
   };
 }
 

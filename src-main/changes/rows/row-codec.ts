@@ -17,29 +17,56 @@ export function encodedSize(row: Row): number {
   return 4 + sizeOf(row) + (row.from ? sizeOf(row.from) : 0);
 }
 
-/** Fills `encodedSize(row)` bytes of `into`, from `start`. */
-export function encodeRow(row: Row, into: Buffer, start: number): void {
-  let at = start + 4;
-  const bytes = (some: Uint8Array) => {
-    into.set(some, into.writeUInt32LE(some.length, at));
-    at += 4 + some.length;
-  };
-  const write = ({ key, before, after }: KeyWrite) => {
-    into[at++] = (before ? BEFORE : 0) | (before?.value ? KEPT : 0) | (after ? AFTER : 0);
-    bytes(key);
+/** A buffer that rows are written to. Its own methods for 64-bit numbers are several times slower than a DataView's. */
+export class RowBuffer {
+  readonly bytes: Buffer;
+  readonly #view: DataView;
+  used = 0;
+
+  /** Begins with the rows of `earlier`. */
+  constructor(size: number, earlier?: RowBuffer) {
+    this.bytes = Buffer.allocUnsafeSlow(size);
+    this.#view = new DataView(this.bytes.buffer);
+    if (earlier) this.used = earlier.bytes.copy(this.bytes, 0, 0, earlier.used);
+  }
+
+  /** There must be room for `encodedSize(row)`. */
+  append(row: Row): void {
+    this.#length(encodedSize(row));
+    this.#write(row);
+    if (row.from) this.#write(row.from);
+  }
+
+  #write({ key, before, after }: KeyWrite): void {
+    this.bytes[this.used++] = (before ? BEFORE : 0) | (before?.value ? KEPT : 0) | (after ? AFTER : 0);
+    this.#part(key);
     if (before) {
-      at = into.writeBigInt64LE(before.modRevision, into.writeBigInt64LE(before.lease, at));
-      if (before.value) bytes(before.value);
-      else at = into.writeUInt32LE(before.size, at);
+      this.#number(before.lease);
+      this.#number(before.modRevision);
+      if (before.value) this.#part(before.value);
+      else this.#length(before.size);
     }
     if (after) {
-      at = into.writeBigInt64LE(after.lease, at);
-      bytes(after.value);
+      this.#number(after.lease);
+      this.#part(after.value);
     }
-  };
-  write(row);
-  if (row.from) write(row.from);
-  into.writeUInt32LE(at - start, start);
+  }
+
+  #length(length: number): void {
+    this.#view.setUint32(this.used, length, true);
+    this.used += 4;
+  }
+
+  #number(number: bigint): void {
+    this.#view.setBigInt64(this.used, number, true);
+    this.used += 8;
+  }
+
+  #part(bytes: Uint8Array): void {
+    this.#length(bytes.length);
+    this.bytes.set(bytes, this.used);
+    this.used += bytes.length;
+  }
 }
 
 /** The bytes of the result are views on `record`. */

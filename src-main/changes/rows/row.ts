@@ -42,11 +42,15 @@ export function holds(key: Pick<Previous, 'value' | 'lease'> | null, content: Co
   return key.value !== null && key.lease === content.lease && bytesEqual(key.value, content.value);
 }
 
+export function withoutValue(before: Previous | null): Previous | null {
+  return before && { value: null, size: before.size, lease: before.lease, modRevision: before.modRevision };
+}
+
 export function withoutPrevious(row: Row): Row {
   if (!row.before && !row.from) return row;
   const cut = ({ key, before, after }: KeyWrite) => ({
     key,
-    before: before && { ...before, value: null },
+    before: withoutValue(before),
     after,
   });
   return { ...cut(row), from: row.from && cut(row.from) };

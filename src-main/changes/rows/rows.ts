@@ -1,7 +1,7 @@
 import { type RowCounts, type RowKind, rowKinds } from '@shared/contract/changes';
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import { KeySpan } from './key-span';
-import { type KeyWrite, type Row, writesOf } from './row';
+import type { KeyWrite, Row } from './row';
 import { Spool } from './spool';
 
 /** The bits of a row's flags. The lowest three are its kind. */
@@ -65,11 +65,7 @@ export class Rows {
     this.#weights[index] = weightOf(row) + (row.from ? weightOf(row.from) : 0);
     this.#flags[index] = rowKinds.indexOf(kind);
     this.set(index, 'checked', isChecked);
-    this.set(
-      index,
-      'unkept',
-      writesOf(row).some(({ before }) => before?.value === null),
-    );
+    this.set(index, 'unkept', row.before?.value === null || row.from?.before?.value === null);
     this.keys.add(row.key);
     if (row.from) {
       this.fromKeys.add(row.from.key);

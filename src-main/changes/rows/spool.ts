@@ -15,11 +15,10 @@ import { Failure } from '../../base/failure';
 import { fileFailure, withFileFailures } from '../../base/files/file-failure';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/files/modes';
 import type { Row } from './row';
-import { decodeRow, encodedSize, encodeRow } from './row-codec';
+import { decodeRow, encodedSize, RowBuffer } from './row-codec';
 
 /** What is written or read at once. A smaller spool needs no file. Bytes. */
 const BLOCK = 64 * 1024;
-const NOTHING = Buffer.alloc(0);
 
 /** Rows one after the other, in a file that only its owner can read. Fails as `fileFailure`. */
 export class Spool {
@@ -28,9 +27,8 @@ export class Spool {
   #file: number | null = null;
   #written = 0;
   /** Buffers are never filled twice, because rows that were read are views on them. */
-  #tail: Buffer = NOTHING;
-  #used = 0;
-  #window = { start: 0, bytes: NOTHING };
+  #tail = new RowBuffer(0);
+  #window = { start: 0, bytes: Buffer.alloc(0) };
 
   private constructor(path: string, isTemporary: boolean) {
     this.#path = path;
@@ -59,20 +57,17 @@ export class Spool {
 
   /** Bytes, and the offset of the next row. */
   get size(): number {
-    return this.#written + this.#used;
+    return this.#written + this.#tail.used;
   }
 
   append(row: Row): void {
     const size = encodedSize(row);
-    if (this.#used + size > BLOCK) this.flush();
-    if (this.#used + size > this.#tail.length) {
-      const larger = Buffer.allocUnsafeSlow(Math.max(this.#used + size, Math.min(2 * this.size, BLOCK)));
-      this.#tail.copy(larger, 0, 0, this.#used);
-      this.#tail = larger;
-    }
-    encodeRow(row, this.#tail, this.#used);
-    this.#used += size;
-    if (this.#used > BLOCK) this.flush();
+    if (this.#tail.used + size > BLOCK) this.flush();
+    const needed = this.#tail.used + size;
+    if (needed > this.#tail.bytes.length)
+      this.#tail = new RowBuffer(Math.max(needed, Math.min(2 * this.size, BLOCK)), this.#tail);
+    this.#tail.append(row);
+    if (this.#tail.used > BLOCK) this.flush();
   }
 
   /** The row at an offset, and the offset of the next one. */
@@ -82,14 +77,14 @@ export class Spool {
   }
 
   flush(): void {
-    if (this.#used === 0) return;
+    if (this.#tail.used === 0) return;
     try {
-      writeFileSync((this.#file ??= this.#create()), this.#tail.subarray(0, this.#used));
+      writeFileSync((this.#file ??= this.#create()), this.#tail.bytes.subarray(0, this.#tail.used));
     } catch (error) {
       throw fileFailure(error, this.#path, 'write');
     }
-    this.#written += this.#used;
-    [this.#tail, this.#used] = [NOTHING, 0];
+    this.#written += this.#tail.used;
+    this.#tail = new RowBuffer(0);
   }
 
   /** Returns when all rows are on the disk. */
@@ -113,7 +108,7 @@ export class Spool {
 
   #bytes(offset: number, length: number): Buffer {
     if (offset >= this.#written)
-      return this.#tail.subarray(offset - this.#written, offset - this.#written + length);
+      return this.#tail.bytes.subarray(offset - this.#written, offset - this.#written + length);
     const { start, bytes } = this.#window;
     if (offset >= start && offset + length <= start + bytes.length)
       return bytes.subarray(offset - start, offset - start + length);

@@ -180,6 +180,7 @@ export class EtcdClient implements Disposable {
       unsent,
       heldAs,
       recheck,
+      requestBytes,
       deadlineMs,
       extendsDeadline = deadlineMs === undefined,
       ...expected
@@ -188,7 +189,8 @@ export class EtcdClient implements Disposable {
     const { present } = this.lineage;
     const message = await orCancelled(this.#prepared(method, request, signal), unsent, method.name);
     deadlineMs ??= this.#deadlineMs();
-    if (writes(method, message)) deadlineMs += uploadMs(toBinary(method.input, message).length);
+    if (writes(method, message))
+      deadlineMs += uploadMs(requestBytes ?? toBinary(method.input, message).length);
     const task = {
       action: method.name,
       read: mayRepeat(method),

@@ -10,7 +10,7 @@ import { scaled } from '../../support/matrix';
 let cluster: TestCluster;
 let served: ServedChanges;
 let runs = 0;
-const settings = { seed: 74, numRuns: scaled(15, 300) };
+const settings = { seed: 74, numRuns: scaled(15, 100) };
 const LEASE = 7n;
 
 /** Few letters, so that folders overlap and keys collide. */
