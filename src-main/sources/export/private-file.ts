@@ -1,17 +1,21 @@
 import { randomBytes } from 'node:crypto';
-import { open, rm } from 'node:fs/promises';
+import { lstat, open, rm } from 'node:fs/promises';
+import { Failure } from '../../base/failure';
 import { withFileFailures } from '../../base/files/file-failure';
 import { PRIVATE_FILE } from '../../base/files/modes';
 import { renamePath } from '../../base/files/rename';
 
 /**
  * Writes a file that only its owner can read, and returns its size in bytes. It has another name until it is complete,
- * so a failure leaves a file that was there as it was.
+ * so a failure leaves a file that was there as it was. PATH_TAKEN for a folder, a link or a device.
  */
 export async function writePrivateFile(
   path: string,
   pieces: AsyncIterable<string | Uint8Array>,
 ): Promise<number> {
+  // The rename would replace even /dev/null.
+  const present = await lstat(path).catch(() => null);
+  if (present && !present.isFile()) throw new Failure('PATH_TAKEN', { path });
   const partial = `${path}.${randomBytes(3).toString('hex')}.partial`;
   const onDisk = <T>(operation: () => Promise<T>) => withFileFailures(path, 'write', operation);
   const handle = await onDisk(() => open(partial, 'wx', PRIVATE_FILE));

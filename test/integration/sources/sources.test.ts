@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -181,6 +181,14 @@ describe.each(scenarioEtcds())('sources of keys in etcd $version', ({ folder: et
     await cancelling.dispose();
     expect(await readFile(file.path, 'utf8')).toBe('earlier');
     expect((await readdir(folder)).filter((name) => name.startsWith('export'))).toEqual(['export']);
+  });
+
+  it('an export replaces nothing but a regular file', async () => {
+    const path = join(folder, 'link');
+    await symlink(folder, path);
+    expect(await start('/bob', { target: { kind: 'path', path } }).ended).toMatchObject({
+      trouble: { failure: { code: 'PATH_TAKEN' } },
+    });
   });
 
   it('secrets are found before an export, also in compressed values', async () => {
