@@ -40,7 +40,7 @@ export async function readableIn({ client, signal }: Reader, whole: KeyRange) {
     return { ranges: [whole], key: whole.key, isPartial: false };
   const permitted = (isRefusal(error) && error.data.permitted) || [];
   const ranges = mergeRanges(permitted.filter(({ access }) => access !== 'write'));
-  if (!ranges[0]) throw error;
+  if (!ranges[0]) throw error as Error;
   return { ranges, key: ranges[0].key, isPartial: true };
 }
 
@@ -68,7 +68,9 @@ export async function* followRevisions(reader: Reader, key: Uint8Array, known?: 
   let last = known ?? (await revisionsOf(reader, key));
   let { epoch } = client.lineage;
   yield last;
-  for (await pause(POLL_MS, signal); !signal.aborted; await pause(POLL_MS, signal)) {
+  for (;;) {
+    await pause(POLL_MS, signal);
+    if (signal.aborted) return;
     const asked = client.lineage.epoch;
     const now = await revisionsOf(reader, key, asked === epoch ? last.oldest : 1n).catch((error: unknown) => {
       if (!isFailure(error)) throw error;

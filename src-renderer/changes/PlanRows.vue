@@ -94,6 +94,8 @@ defineExpose({
             :key="row.kind"
             class="flex h-full w-0 min-w-full items-center pr-2.5"
           >
+            <!-- Space in the list does the same. -->
+            <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions, vuejs-accessibility/click-events-have-key-events -->
             <span class="flex h-full w-[34px] shrink-0 items-center pl-2.5" data-check @click="toggle(index)">
               <CheckMark v-if="row.kind !== 'equal'" :state="row.isChecked" />
             </span>

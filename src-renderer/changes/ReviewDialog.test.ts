@@ -139,7 +139,7 @@ it.each<[string, Partial<ReadyPlan>, string]>([
 });
 
 test('warns before it writes to a store of Kubernetes', async () => {
-  let answer = (_kind: 'kubernetes'): void => undefined;
+  let answer: (kind: 'kubernetes') => void = () => undefined;
   fakeEngine.keys.contents.store.mockReturnValue(new Promise((resolve) => (answer = resolve)));
   const connection = { kind: 'local', cluster: 'k' } as const;
   await review({ connection }, { request: { ...compare, target: { ...target, connection } } });

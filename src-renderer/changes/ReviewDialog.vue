@@ -2,7 +2,7 @@
 import { ArrowLeftRight, ArrowRight } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { Collisions } from '@shared/contract/changes';
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { isShortcut } from '../actions/shortcut';
 import { isSameConnection, nameOf } from '../connection/choice';
 import { connectionName } from '../connection/connection-name';
@@ -31,6 +31,7 @@ import { applyText, caveatsOf, mustType, refusalOf, whyEmpty, writingText } from
 /** Shows all that a change will do, then applies the checked rows as a job. Remounted for each review. */
 const { review } = defineProps<{ review: Review }>();
 const journal = useJournal();
+const nameField = useId();
 const plan = usePlan(review.request);
 const { request, ready, latest } = plan;
 const { busy, error, job, apply, forget } = useApplying(review);
@@ -138,6 +139,8 @@ watch(
 
 <template>
   <UiDialog open :size="isSmall ? 'md' : 'xl'" :title="review.title" @update:open="closeReview">
+    <!-- The keys come from the controls inside, here and in the footer. -->
+    <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions -->
     <div
       class="flex flex-col gap-2.5"
       :class="{ 'h-[min(600px,calc(var(--window-height)-182px))]': !isSmall }"
@@ -177,9 +180,13 @@ watch(
           <PlanWait v-bind="waiting" @again="planAgain()" />
         </PlanView>
         <PlanWait v-else v-bind="waiting" @again="planAgain()" />
-        <label v-if="asksName && ready" class="flex shrink-0 items-center justify-end gap-2.5">
+        <label
+          v-if="asksName && ready"
+          :for="nameField"
+          class="flex shrink-0 items-center justify-end gap-2.5"
+        >
           {{ t('changes.review.type', { name, n: formatNumber(ready.checked.removed) }) }}
-          <UiTextInput v-model="typed" class="max-w-56" @keydown.enter.exact="confirm" />
+          <UiTextInput :id="nameField" v-model="typed" class="max-w-56" @keydown.enter.exact="confirm" />
         </label>
         <UiFailure v-if="error" :error="error">
           <template #actions>
@@ -189,6 +196,7 @@ watch(
       </template>
     </div>
     <template #footer>
+      <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions -->
       <div ref="footer" class="flex min-w-0 flex-1 items-center justify-end gap-2" @keydown="onKeydown">
         <p v-if="ready && !job" class="mr-auto min-w-0 text-sm text-ink-muted" role="status">
           <template v-if="refusal">{{ refusal }}</template>

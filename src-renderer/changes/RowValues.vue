@@ -68,6 +68,7 @@ const leaseNote = computed(() => {
       :before-label="beforeLabel"
       :after-label="afterLabel"
     >
+      <!-- eslint-disable-next-line vuejs-accessibility/heading-has-content -->
       <h3 class="max-h-12 overflow-y-auto font-mono text-xs font-medium break-all select-text">
         <KeyText :text="toText(shown.values.key)" />
       </h3>

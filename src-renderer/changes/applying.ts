@@ -47,7 +47,7 @@ export function useApplying({ onApplied, instead }: Review) {
       return running?.kind === 'applyChange' ? running : unfinished.value;
     }),
     apply: (plan: ReadyPlan) => attempt(() => run(plan)),
-    forget(): void {
+    forget: (): void => {
       unfinished.value = null;
       error.value = null;
     },

@@ -77,7 +77,10 @@ function durationOf({ stays, action, tone }: Toast): number {
       </ToastClose>
     </ToastRoot>
     <ToastPortal>
-      <ToastViewport class="fixed right-3 bottom-[66px] z-80 flex flex-col gap-2 outline-none" />
+      <!-- A large dialog has its buttons where the toasts stand. -->
+      <ToastViewport
+        class="fixed right-3 bottom-[66px] z-80 flex flex-col gap-2 outline-none over-dialog:top-3 over-dialog:right-20 over-dialog:bottom-auto"
+      />
     </ToastPortal>
   </ToastProvider>
 </template>

@@ -30,8 +30,11 @@ function onDrop({ dataTransfer }: DragEvent): void {
 </script>
 
 <template>
+  <!-- Dropping needs a pointer; "Import…" does the same by keyboard. -->
+  <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions -->
   <div class="relative" @dragenter="onDragEnter">
     <slot />
+    <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions -->
     <div
       v-if="isOver"
       class="absolute inset-0 z-30 flex flex-col items-center justify-center gap-2 border-2 border-dashed border-accent bg-canvas/90 backdrop-blur-sm *:pointer-events-none"

@@ -19,5 +19,5 @@ export function useLookback<Q, R>(area: LookbackArea<Q, R>, query: Q) {
   );
   const error = computed(() => list.error.value ?? state.value?.failure ?? null);
   const isSearching = computed(() => error.value === null && state.value?.reached !== null);
-  return { list, state, depth, error, isSearching, retry: () => void tries.value++ };
+  return { list, state, depth, error, isSearching, retry: () => (tries.value += 1) };
 }

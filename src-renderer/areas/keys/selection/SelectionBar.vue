@@ -24,6 +24,8 @@ const text = computed(() => {
 </script>
 
 <template>
+  <!-- The key comes from the buttons inside. -->
+  <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions -->
   <section
     class="flex shrink-0 flex-wrap items-center gap-1.5 border-t border-line-strong bg-raised px-3 py-1.5 shadow-[inset_2px_0_var(--accent)]"
     :aria-label="t('selection.label')"

@@ -98,6 +98,8 @@ function undo(change: string): void {
     :title="t('txn.title', { name: current.name })"
     :description="t('txn.text')"
   >
+    <!-- The keys come from the fields inside. -->
+    <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions -->
     <form
       class="flex flex-col gap-3"
       @submit.prevent
