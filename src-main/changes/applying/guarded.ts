@@ -10,7 +10,7 @@ import { rangeAround } from '../cluster/key-counts';
 import { type KeyWrite, nameOf, writesOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
 
-export interface Guarded {
+interface Guarded {
   readonly compare: Compare[];
   readonly success: Operation[];
 }

@@ -10,7 +10,7 @@ import { nameOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
 
 /** What the job hears of a run. */
-export interface RunReport {
+interface RunReport {
   readonly signal: AbortSignal;
   readonly onWritten: (count: number) => void;
   readonly onSettling: () => void;
@@ -104,7 +104,9 @@ export class Run {
     for await (const part of readPresent(this.target, this.rows, indexes.toSorted(), this.report.signal))
       for (const present of part) states.set(present.index, stateOf(present, this.rows));
     const vacated = new Set<string>();
-    const [open, done, changed]: [number[], number[], Map<number, Uint8Array>] = [[], [], new Map()];
+    const open: number[] = [];
+    const done: number[] = [];
+    const changed = new Map<number, Uint8Array>();
     for (const index of indexes) {
       const state = states.get(index);
       if (!state || state.kind === 'done') done.push(index);

@@ -15,7 +15,7 @@ export interface Lookup extends Disposable {
 }
 
 /** What is known beforehand of the keys that will be looked up. */
-export interface Sought {
+interface Sought {
   readonly prefix: Uint8Array;
   readonly count: number;
   readonly isSorted: boolean;

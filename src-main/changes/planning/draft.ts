@@ -17,7 +17,7 @@ export interface Wanted extends Row {
   readonly isDone?: boolean;
 }
 
-export interface DraftOptions {
+interface DraftOptions {
   /** null for a comparison that cannot be applied. */
   readonly target: Target | null;
   readonly collisions: Collisions;
