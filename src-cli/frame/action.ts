@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { Command, OptionValues } from 'commander';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { EngineUnavailable } from '../../src-main/control/unavailable';
@@ -57,6 +58,8 @@ const ECHO_MS = 500;
 /** The first signal ends a command cleanly. Ending at once may leave nodes running, so only a later Ctrl+C does that. */
 function interruption(): AbortSignal {
   const abort = new AbortController();
+  // Every call in flight listens to it.
+  setMaxListeners(0, abort.signal);
   let since = Infinity;
   for (const name of ['SIGHUP', 'SIGINT', 'SIGTERM'])
     process.on(name, () => {

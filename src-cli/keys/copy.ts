@@ -1,3 +1,4 @@
+import { bytesEqual } from '@shared/bytes';
 import type { PlanRequest } from '@shared/contract/changes';
 import type { Run } from '../frame/action';
 import { CommandError } from '../frame/exit';
@@ -25,10 +26,12 @@ export const copy: Run<WriteOptions & ExportOptions> = (invocation) => {
     const { source } = await connectionSource(reach, from);
     const { source: target, name } = await connectionSource(reach, to);
     const remove = options.prune ?? false;
+    // A folder that is put back gets its leases back, too.
+    const kind = from.revision && bytesEqual(from.prefix, to.prefix) ? 'restore' : 'compare';
     // The engine's copy removes nothing, and leaves out a target inside its source, which an earlier revision may well be.
     const request: PlanRequest =
       remove || from.revision
-        ? { kind: 'compare', source, target, remove }
+        ? { kind, source, target, remove }
         : { kind: 'copy', source, target, collisions: 'overwrite', keepLeases: false };
     return { request, name };
   });

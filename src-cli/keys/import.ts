@@ -6,7 +6,7 @@ import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
 import { inputFile } from './files';
 import { type PrefixPlace, prefixPlace } from './place';
-import { alignedFile, connectionSource, fileSource, prefixOfFile } from './sources';
+import { alignedFile, connectionSource, fileSource, SLASH } from './sources';
 import { writeKeys, type WriteOptions } from './write';
 
 const words = texts.keys;
@@ -37,8 +37,6 @@ export async function importFrom(
   });
 }
 
-const SLASH = Uint8Array.of(0x2f);
-
 /** A file whose keys keep their names. Refuses one that has only the names below a prefix, and `--prune` without a known prefix. */
 async function inPlace(
   engine: EngineClient,
@@ -46,10 +44,12 @@ async function inPlace(
   invocation: Invocation<WriteOptions>,
 ): Promise<FileSource> {
   const { name } = source.file;
-  if (configFormats.includes(source.format) && !(await prefixOfFile(engine, source, SLASH, invocation)))
-    throw new CommandError('USAGE', words.relative(name), words.prefixNext);
-  if (!invocation.options.prune) return source;
-  const prefix = await prefixOfFile(engine, source, null, invocation);
+  const { from, prune } = invocation.options;
+  const isConfig = configFormats.includes(source.format);
+  if (from !== undefined || (!isConfig && !prune)) return source;
+  const { prefix, common } = await engine.sources.inspect({ source }, { signal: invocation.signal });
+  if (isConfig && common[0] !== SLASH) throw new CommandError('USAGE', words.relative(name), words.prefixNext);
+  if (!prune) return source;
   if (!prefix) throw new CommandError('USAGE', words.pruneWhere(name), words.prefixNext);
   return { ...source, prefix };
 }

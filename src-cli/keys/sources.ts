@@ -1,5 +1,5 @@
 import { startsWith, toText } from '@shared/bytes';
-import { importFormats } from '@shared/contract/key-formats';
+import { configFormats, importFormats } from '@shared/contract/key-formats';
 import type { ConnectionSource, FileSource, KeyFile } from '@shared/contract/sources';
 import type { EngineClient } from '../../src-main/control/client';
 import { refuseStopped } from '../clusters/choose-cluster';
@@ -11,6 +11,8 @@ import { texts } from '../texts/index';
 import { type PrefixPlace, readPrefix } from './place';
 
 const words = texts.keys;
+
+export const SLASH = 0x2f;
 
 /** The options of a command that reads or writes a file. */
 export interface FileOptions extends ConnectionOptions {
@@ -64,27 +66,23 @@ export async function fileSource(
 }
 
 /**
- * The beginning of a file's keys that stands for the prefix `other`: `--from`, or the prefix that was exported, or `other` itself when
- * all keys have it. null when the keys are just names under it.
+ * A file whose keys line up with those of the prefix `other`. It stands for `--from`, or for the prefix that was exported, or for itself when
+ * all keys have it. Other keys go under it if they are just names. Whole keys from elsewhere need `--from`.
  */
-export async function prefixOfFile(
-  engine: EngineClient,
-  source: FileSource,
-  other: Uint8Array | null,
-  { options, signal }: Invocation<FileOptions>,
-): Promise<Uint8Array | null> {
-  if (options.from !== undefined) return source.prefix;
-  const { prefix, common } = await engine.sources.inspect({ source }, { signal });
-  return !prefix?.length && other && startsWith(common, other) ? other : prefix;
-}
-
-/** A file whose keys line up with those of the prefix `other`. */
 export async function alignedFile(
   engine: EngineClient,
   file: KeyFile,
   other: Uint8Array,
-  invocation: Invocation<FileOptions>,
+  invocation: Invocation<FileOptions & { readonly prune?: boolean }>,
 ): Promise<FileSource> {
   const source = await fileSource(engine, file, invocation);
-  return { ...source, prefix: (await prefixOfFile(engine, source, other, invocation)) ?? source.prefix };
+  const { from, prune } = invocation.options;
+  if (from !== undefined) return source;
+  const { prefix, common, first } = await engine.sources.inspect({ source }, { signal: invocation.signal });
+  if (!prefix?.length && startsWith(common, other)) return { ...source, prefix: other };
+  if (prefix) return { ...source, prefix };
+  const isAbsolute = first.some(([byte]) => byte === SLASH);
+  if (!isAbsolute && (!prune || configFormats.includes(source.format))) return source;
+  const folder = toText(common.subarray(0, common.lastIndexOf(SLASH) + 1));
+  throw new CommandError('USAGE', words.fromWhere(file.name, toText(other)), words.fromNext(folder));
 }

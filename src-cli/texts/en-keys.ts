@@ -88,6 +88,10 @@ After an interruption, run the same command again. It writes only what is missin
   pruneWhere: (name: string) =>
     `“${name}” names no prefix, so --prune would delete all other keys of the cluster.`,
   relative: (name: string) => `“${name}” does not say under which prefix its keys belong.`,
+  fromWhere: (name: string, prefix: string) =>
+    `“${name}” has keys outside “${prefix}”, and does not say which prefix was exported.`,
+  fromNext: (folder: string) =>
+    `Name the prefix to replace, as in “--from ${folder || '/app/'}”. To keep the whole names, give --from "".`,
   prefixNext: 'Name the prefix with --prefix. If there is none, give --prefix "".',
   place: (cluster: string, prefix: string) => (prefix === '' ? cluster : `${cluster}:${prefix}`),
 

@@ -74,6 +74,9 @@ it('a file without a prefix is put under one, and prunes nothing else', { tags: 
   const csv = join(cluster.data, 'env.csv');
   await quorate('export', '/env/', '-o', csv);
   expect((await quorate('import', csv, '--prune', '--yes')).stderr).toContain('--prefix');
+  const elsewhere = ['import', csv, '--prefix', '/live/', '--dry-run'];
+  expect((await quorate(...elsewhere)).stderr).toContain('--from /env/');
+  expect((await quorate(...elsewhere, '--from', '/env/')).stdout).toContain('+ /live/OLD\n');
   expect((await quorate('import', file, '--prefix', '/env/', '--prune', '--dry-run')).stdout).toBe(
     '- /env/OLD\n+ /env/PORT\n1 added, 0 changed, 1 removed, 0 equal\n',
   );
@@ -84,7 +87,8 @@ it('a file without a prefix is put under one, and prunes nothing else', { tags: 
 
 it('keys are copied to another cluster, and back from an earlier revision', { tags: ['long'] }, async () => {
   const { quorate } = await user();
-  await put({ '/copy/a': '1' });
+  const [, lease = ''] = (await cluster.etcdctl(['lease', 'grant', '600'])).split(' ');
+  await cluster.etcdctl(['put', '/copy/a', '1', `--lease=${lease}`]);
   const file = join(cluster.data, 'copy.yaml');
   const { revision } = JSON.parse((await quorate('copy', '/copy/', file, '--json')).stdout) as {
     revision: string;
@@ -98,6 +102,7 @@ it('keys are copied to another cluster, and back from an earlier revision', { ta
   expect((await quorate('diff', file, file)).code).toBe(0);
   await quorate('copy', `/copy/@${revision}`, '/copy/', '--prune', '--yes');
   expect(await stored('/copy/')).toBe('/copy/a 1');
+  expect(await cluster.etcdctl(['lease', 'timetolive', lease, '--keys'])).toContain('/copy/a');
 });
 
 it('a diff decodes a binary value, and hides the secret in it', { tags: ['long'] }, async () => {
