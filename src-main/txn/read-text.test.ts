@@ -17,6 +17,7 @@ it.each([
   ['val("a)\\"") = "\\u00e9\\101\\n"\n\n\ndel a b', 'value("a)\\"") = "éA\\x0a"\n\n\ndel "a" "b"\n\n'],
   ["put a '\\n'\nput -- b -1", '\nput "a" "\\\\n"\nput -- "b" "-1"\n\n\n'],
   ['\n\nget a --prefix=false', '\n\nget "a"\n\n'],
+  ['etcdctl txn <<EOF\nmod("a") = "2"\n\nput a b\n\n\nEOF\n', 'mod("a") = "2"\n\nput "a" "b"\n\n\n'],
 ])('reads the transaction %j', (text, written) => {
   expect(rewritten(text)).toBe(written);
 });

@@ -7,6 +7,10 @@ import { shellWords, txnWords } from './text/words';
 
 /** What comes before the arguments in a line from a shell or a manual. */
 const ETCDCTL = /^(?:\$ +)?(?:ETCDCTL_API=3 +)?etcdctl(?=\s|$)/;
+/** `etcdctl txn <<EOF … EOF`. Its groups are the quote around the end mark, that mark, and the input. */
+const HERE_DOCUMENT = /^[^\n]*\betcdctl [^\n]*\btxn\b[^\n]*<<-? *(["']?)(\w+)\1 *\n([^]*\n)\s*\2\s*$/;
+/** What a shell would replace in it, unless the end mark is quoted. */
+const EXPANDED = /[$`]|\\[\\\n]/;
 const OPERATION = /^(?:get|put|del)(?:\s|$)/;
 
 /**
@@ -15,6 +19,11 @@ const OPERATION = /^(?:get|put|del)(?:\s|$)/;
  */
 export function readTransaction(typed: string): Reading {
   const text = typed.replaceAll('\r\n', '\n');
+  const [, quote, , input] = HERE_DOCUMENT.exec(text) ?? [];
+  if (input !== undefined && (quote || !EXPANDED.test(input))) {
+    const reading = readTransaction(input);
+    return 'mistake' in reading ? { mistake: { ...reading.mistake, line: reading.mistake.line + 1 } } : reading;
+  }
   const lines = text.split('\n').map((line) => line.trim());
   const transaction: Transaction = { comparisons: [], success: [], failure: [] };
   const lineOf = { success: new Array<number>(), failure: new Array<number>() };
