@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
+import { LazyThread } from '../base/programs/lazy-thread';
 import { launcherWith } from './launcher.fixture';
 import { TaskThread } from './task-thread';
 
@@ -22,6 +23,16 @@ it('stops a task that does not end, and runs the next', async () => {
   await expect(run('for (;;);')).rejects.toMatchObject({ code: 'VALUE_TOO_COMPLEX' });
   limits.task = NEVER;
   expect(await run('1 + 1')).toBe(2);
+});
+
+it('does not count the start of its process against a short limit', async () => {
+  const launcher = await launcherWith(
+    `const { parentPort } = require('node:worker_threads');
+     parentPort.on('message', (task) => parentPort.postMessage(task));`,
+  );
+  const thread = new LazyThread(launcher, 'values');
+  onTestFinished(() => thread.dispose());
+  expect(await thread.run('first', undefined, 1)).toBe('first');
 });
 
 it('stops a task that nobody waits for', async () => {

@@ -127,7 +127,7 @@ describe('the app', () => {
   it('tells a second one on the same data folder who has it', async () => {
     const app = await launch(home);
     const second = await startServer(home.env()).catch((error: unknown) => error);
-    expect(String(second)).toContain('ended with 3');
+    expect(String(second)).toContain('ended with 2');
     expect(String(second)).toContain(`process ${app.pid}`);
     expect(String(second)).toContain(e2eHost === 'serve' ? 'being served to a browser' : 'open in a window');
   });

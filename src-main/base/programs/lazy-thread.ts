@@ -1,4 +1,4 @@
-import { Failure } from '../failure';
+import { Failure, isFailure } from '../failure';
 import type { HelperName } from './helper-entries';
 import { IsolatedWorker } from './isolated-worker';
 import type { Launcher } from './launcher';
@@ -16,6 +16,8 @@ export class LazyThread {
   #worker: IsolatedWorker | null = null;
   #last: Promise<unknown> = Promise.resolve();
   #idle: NodeJS.Timeout | undefined;
+  /** Whether the last task was too complex. */
+  #hasFailed = false;
 
   constructor(launcher: Launcher, name: HelperName, limits = LIMITS) {
     this.#launcher = launcher;
@@ -33,10 +35,14 @@ export class LazyThread {
       this.#disposed.signal.throwIfAborted();
       const used = this.#worker;
       this.#worker ??= this.#start();
+      // On a busy machine, starting the process can take longer than a short limit. In a run of complex tasks, that is not the cause.
+      const withinMs = used || this.#hasFailed ? limitMs : Math.max(limitMs, this.#limits.task);
+      this.#hasFailed = false;
       try {
-        return await this.#ask<T>(this.#worker, task, limitMs, signal);
+        return await this.#ask<T>(this.#worker, task, withinMs, signal);
       } catch (error) {
         if (used && !used.hasReceived) return attempt();
+        this.#hasFailed = isFailure(error);
         throw error;
       }
     };
