@@ -48,7 +48,8 @@ async function inPlace(
   const isConfig = configFormats.includes(source.format);
   if (from !== undefined || (!isConfig && !prune)) return source;
   const { prefix, common } = await engine.sources.inspect({ source }, { signal: invocation.signal });
-  if (isConfig && common[0] !== SLASH) throw new CommandError('USAGE', words.relative(name), words.prefixNext);
+  if (isConfig && common[0] !== SLASH)
+    throw new CommandError('USAGE', words.relative(name), words.prefixNext);
   if (!prune) return source;
   if (!prefix) throw new CommandError('USAGE', words.pruneWhere(name), words.prefixNext);
   return { ...source, prefix };

@@ -9,7 +9,7 @@ import { hexId } from '../etcd/ids';
 import type { Values } from '../values/values';
 import { readKey } from './cluster/lookup';
 import type { Plan } from './plan';
-import type { Content, Previous, Row } from './rows/row';
+import { type Content, holds, type Previous, type Row } from './rows/row';
 
 type Side = Pick<Previous, 'value' | 'size' | 'lease'>;
 
@@ -95,14 +95,22 @@ export async function rowValues(plan: Plan, index: number, signal?: AbortSignal)
   const { target, draft } = plan.planned;
   if (index >= draft.rows.length) throw new Failure('CHANGE_GONE', {});
   const row = draft.rows.at(index);
-  const whole = async (side: Side | null) => {
+  const whole = async (key: Uint8Array, side: Side | null) => {
     const read =
-      side?.value === null && target ? await readKey(target, row.key, 0n, signal ? { signal } : {}) : null;
+      side?.value === null && target ? await readKey(target, key, 0n, signal ? { signal } : {}) : null;
     const value = side?.value ?? read?.result?.value;
     if (!side || !value) return null;
     const masked = maskedValue(secretName(row, value), value);
     return { value: valueForWindow(value), lease: leaseOf(side), ...(masked !== null && { masked }) };
   };
-  const [before, after] = sidesOf(row, draft.rows.kindAt(index));
-  return { key: new Uint8Array(row.key), before: await whole(before), after: await whole(after) };
+  const kind = draft.rows.kindAt(index);
+  const valuesOf = async (key: Uint8Array, sides: readonly [Side | null, Side | null]) => ({
+    key: new Uint8Array(key),
+    before: await whole(key, sides[0]),
+    after: await whole(key, sides[1]),
+  });
+  const values = await valuesOf(row.key, sidesOf(row, kind));
+  const { from } = row;
+  if (kind !== 'collision' || !from?.before || holds(from.before, row.after)) return values;
+  return { ...values, from: await valuesOf(from.key, sidesOf({ ...from, from: null }, kind)) };
 }

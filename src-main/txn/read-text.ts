@@ -22,7 +22,9 @@ export function readTransaction(typed: string): Reading {
   const [, quote, , input] = HERE_DOCUMENT.exec(text) ?? [];
   if (input !== undefined && (quote || !EXPANDED.test(input))) {
     const reading = readTransaction(input);
-    return 'mistake' in reading ? { mistake: { ...reading.mistake, line: reading.mistake.line + 1 } } : reading;
+    return 'mistake' in reading
+      ? { mistake: { ...reading.mistake, line: reading.mistake.line + 1 } }
+      : reading;
   }
   const lines = text.split('\n').map((line) => line.trim());
   const transaction: Transaction = { comparisons: [], success: [], failure: [] };

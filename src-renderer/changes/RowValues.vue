@@ -49,6 +49,11 @@ const sides = computed(() => {
     after: after && { ...after, key: shown.value.row.from ?? key },
   };
 });
+const left = computed(() => {
+  if (!shown.value?.values.from) return null;
+  const { key, before, after } = shown.value.values.from;
+  return { name: toText(key), before: before && { ...before, key }, after: after && { ...after, key } };
+});
 const leaseNote = computed(() => {
   const { before, after } = shown.value?.values ?? {};
   const [was, will] = [before?.lease ?? null, after?.lease ?? null];
@@ -59,7 +64,10 @@ const leaseNote = computed(() => {
 </script>
 
 <template>
-  <section class="min-h-0 min-w-0" :aria-label="t('changes.review.values')">
+  <section
+    class="grid min-h-0 min-w-0 auto-rows-fr grid-cols-1 gap-2"
+    :aria-label="t('changes.review.values')"
+  >
     <UiFailure v-if="error" :error="error" />
     <ValueDiff
       v-else-if="shown && sides"
@@ -73,6 +81,16 @@ const leaseNote = computed(() => {
         <KeyText :text="toText(shown.values.key)" />
       </h3>
       <p v-if="leaseNote" class="text-xs text-ink-muted">{{ leaseNote }}</p>
+    </ValueDiff>
+    <ValueDiff
+      v-if="!error && left"
+      :before="left.before"
+      :after="left.after"
+      :connection="connection"
+      :before-label="beforeLabel"
+      :after-label="afterLabel"
+    >
+      <p class="text-xs break-all text-warn">{{ t('changes.review.lost', { key: left.name }) }}</p>
     </ValueDiff>
   </section>
 </template>

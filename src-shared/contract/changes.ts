@@ -164,7 +164,9 @@ export type PlanRow = v.InferOutput<typeof planRow>;
 
 /** `masked` is what is shown until the user asks for the secrets; absent when there are none. */
 const wholeSide = v.object({ value: bytes, lease: v.nullable(leaseId), masked: v.optional(v.string()) });
-const rowValues = v.object({ key: bytes, before: v.nullable(wholeSide), after: v.nullable(wholeSide) });
+const keyValues = v.object({ key: bytes, before: v.nullable(wholeSide), after: v.nullable(wholeSide) });
+/** `from` is the key that a move leaves, if it holds another value than the one that arrives. That value would be lost. */
+const rowValues = v.object({ ...keyValues.entries, from: v.optional(keyValues) });
 export type RowValues = v.InferOutput<typeof rowValues>;
 
 /** One of the user's own changes. */

@@ -3,6 +3,7 @@ export default {
   review: {
     where: 'Where',
     to: 'to',
+    lost: '{key} has changed since. Overwriting it discards what it holds now:',
     swap: 'Swap direction',
     atRevision: 'at revision {revision}',
     reading: 'Reading keys… | Read 1 key… | Read {n} keys…',

@@ -140,3 +140,19 @@ it('a user who may only write can still save', async () => {
   expect(undoOf(alice, await save('inbox', 'x', alice))).toMatch(/^(unreadable|possible)$/);
   expect(await secured.etcdctl(['--user=root:secret', 'get', 'inbox'])).toContain('inbox\nx');
 });
+
+it('the undo of a move shows a newer value that it would discard', async () => {
+  await fill(served.client, 'left/', { a: 'mine' });
+  const { change } = await served.run({
+    kind: 'move',
+    source: folder('left/'),
+    to: raw('right/'),
+    collisions: 'stop',
+  });
+  await fill(served.client, 'right/', { a: 'theirs' });
+  const { plan, close } = await served.plan({ kind: 'undo', change, collisions: 'stop' });
+  const { after, from } = await served.changes.values({ plan, index: 0 });
+  const texts = [after?.value, from?.key, from?.before?.value].map((bytes) => String(Buffer.from(bytes)));
+  expect(texts).toEqual(['mine', 'right/a', 'theirs']);
+  await close();
+});
