@@ -117,9 +117,11 @@ describe('the context menu', () => {
     await openArea(page, 'Watch');
     const row = page.getByRole('option', { name: /\/seen/ }).first();
     await row.waitFor();
-    expect((await offered(row)).slice(0, 5)).toEqual([
+    expect((await offered(row)).slice(0, 7)).toEqual([
       'Show details',
       'Open key',
+      'Restore previous value…',
+      'Undo this transaction…',
       'Copy key',
       'Copy value',
       'Copy row as text',

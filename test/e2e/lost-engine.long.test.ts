@@ -78,7 +78,7 @@ describe('a page whose other side restarts', () => {
     await other.goto(server.url);
     await until('the warning is gone', async () => (await alert.allInnerTexts()).join('') === '');
     await bar().getByText('3/3 up').waitFor();
-    await page.getByText('No watches yet').waitFor();
+    await page.getByText('Quorate restarted: watching from revision').waitFor();
     await other.close();
   });
 

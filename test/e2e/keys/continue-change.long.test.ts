@@ -1,3 +1,5 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { launch } from '../../support/app/app';
 import { TestHome } from '../../support/app/home';
@@ -24,6 +26,8 @@ it('a change that a kill of the app cut short goes on from the list of jobs', as
   for (const node of cluster.nodes) node.pause();
   await first.page.getByRole('button', { name: /^Apply 10,000 to / }).click();
   await first.page.getByRole('progressbar', { name: 'Changing 10,000 keys' }).waitFor();
+  const saved = () => readdirSync(join(home.data, 'changes'), { recursive: true }).join();
+  await expect.poll(saved).toMatch(/change\.json(,|$)/);
   await first.kill();
   for (const node of cluster.nodes) node.resume();
 
