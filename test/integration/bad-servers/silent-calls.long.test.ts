@@ -78,8 +78,16 @@ it('a watch resumes at its only endpoint once that member has caught up', async 
 });
 
 it('a member that answers probes but no read does not get the next calls', async () => {
-  const silent = () => LyingServer.start([[KV.method.range, () => undefined]]);
-  const servers = await Promise.all([silent(), silent()]);
+  const { status } = Maintenance.method;
+  const silent = (memberId: bigint) =>
+    LyingServer.start([
+      [KV.method.range, () => undefined],
+      [
+        status,
+        answering(encoded(status.output, { header: { ...header, clusterId: 1n, memberId }, leader: 1n })),
+      ],
+    ]);
+  const servers = await Promise.all([silent(1n), silent(2n)]);
   const client = clientOf(...servers);
   await expect(range(client, { key }, { deadlineMs: 1500 })).rejects.toMatchObject({
     code: 'DEADLINE_EXCEEDED',

@@ -33,11 +33,12 @@ it('the leases of a folder with large values are counted only on request', async
 
 it('a sort ends although etcd is compacted after each page, and reads each value once', async () => {
   const tree = await served.openTree();
-  const { range } = kv;
+  const { client } = served;
+  const call = client.call.bind(client);
   let read = 0;
-  const spy = vi.spyOn(kv, 'range').mockImplementation(async (client, ...rest) => {
-    const page = await range(client, ...rest);
-    if (!page.kvs[0]?.value.length) return page;
+  const spy = vi.spyOn(client, 'call').mockImplementation(async (...asked) => {
+    const page = await call(...asked);
+    if (!page.kvs?.[0]?.value.length) return page;
     read += page.kvs.length;
     await cluster.etcdctl(['put', 'other', '']);
     await compactTo(client, await presentRevision(client));
@@ -67,7 +68,7 @@ it('a scan takes no huge page when large values follow tiny ones', async () => {
 it('a sort by revision reads no values', async () => {
   for (const name of ['b', 'c', 'a']) await cluster.etcdctl(['put', `/turns/${name}`, 'x']);
   const tree = await served.openTree();
-  const spy = vi.spyOn(kv, 'range');
+  const spy = vi.spyOn(served.client, 'call');
   onTestFinished(() => spy.mockRestore());
   const rows = await served.sort(tree, '/turns/', 'revision');
   await expect.poll(() => rows()).toEqual(['b', 'c', 'a']);

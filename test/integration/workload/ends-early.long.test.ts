@@ -1,8 +1,11 @@
+import { MessageChannel } from 'node:worker_threads';
 import { expect, it, vi } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
+import { Launcher } from '../../../src-main/base/programs/launcher';
 import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { findPorts } from '../../../src-main/local/process/ports';
+import { serveLoad } from '../../../src-main/workload/load';
 import { writeBudgetAt } from '../../../src-main/workload/write-budget';
 import { DEFAULT_QUOTA } from '../../../src-shared/contract/members';
 import { withServices } from '../../support/drills';
@@ -79,6 +82,13 @@ it.for(newest)(
 it.for(newest)(
   'a workload ends when the computer sleeps, and reports no outage',
   async (etcd, { onTestFinished }) => {
+    // In this thread, whose clock the test can move.
+    const thread = vi.spyOn(Launcher.prototype, 'thread').mockImplementation(() => {
+      const { port1, port2 } = new MessageChannel();
+      serveLoad(port1);
+      return Object.assign(port2, { terminate: () => port2.close() });
+    });
+    onTestFinished(() => thread.mockRestore());
     const cluster = await startCluster({ size: 1 });
     onTestFinished(() => cluster.dispose());
     await withServices(etcd, async ({ remotes, workloads }) => {
