@@ -21,7 +21,9 @@ export function named<T extends { readonly name: string }>(all: readonly T[], na
 /** The cluster that has all of these endpoints. A stopped one may have the ports of one that runs. */
 export function clusterAt(all: readonly Cluster[], endpoints: readonly string[]): Cluster | undefined {
   const has = ({ nodes }: Cluster, endpoint: string) => nodes.some(({ clientUrl }) => clientUrl === endpoint);
-  const found = all.filter((cluster) => endpoints.length > 0 && endpoints.every((each) => has(cluster, each)));
+  const found = all.filter(
+    (cluster) => endpoints.length > 0 && endpoints.every((each) => has(cluster, each)),
+  );
   return found.find(isRunning) ?? found[0];
 }
 
@@ -64,7 +66,8 @@ export async function findCluster(
 ): Promise<Cluster> {
   const { clusters } = await current(clustersOf(engine), signal);
   const cluster = chooseCluster(clusters, name);
-  if (name === undefined && otherEndpoints(clusters, process.env)) output.note(choose.notTheShells(cluster.name));
+  if (name === undefined && otherEndpoints(clusters, process.env))
+    output.note(choose.notTheShells(cluster.name));
   return cluster;
 }
 

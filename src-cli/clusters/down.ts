@@ -2,7 +2,13 @@ import { withEngine } from '../../src-main/control/client';
 import type { Run } from '../frame/action';
 import { CommandError, FINE } from '../frame/exit';
 import { texts } from '../texts/index';
-import { chooseCluster, type ClusterOptions, namesOf, otherEndpoints, refuseLastCopies } from './choose-cluster';
+import {
+  chooseCluster,
+  type ClusterOptions,
+  namesOf,
+  otherEndpoints,
+  refuseLastCopies,
+} from './choose-cluster';
 import { clustersOf, current } from './live';
 
 const words = texts.clusters.down;
