@@ -8,8 +8,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 const GRACE_MS = 5000;
 const POLL_MS = 100;
 
-/** Newer versions of Node keep this in the temporary folder, for tools such as TypeScript. No test owns it. */
-const COMPILE_CACHE = 'node-compile-cache';
+/** Node and the build's tools keep their compiled code in the temporary folder. No test owns it. */
+const COMPILE_CACHES = ['node-compile-cache', 'jiti'];
 
 /** TCP's state LISTEN in /proc/net/tcp. */
 const LISTEN = '0A';
@@ -74,7 +74,7 @@ export class Leftovers {
   /** @returns {string[]} */
   #look() {
     const files = readdirSync(this.folder)
-      .filter((name) => name !== COMPILE_CACHE)
+      .filter((name) => !COMPILE_CACHES.includes(name))
       .map((name) => `temporary ${join(this.folder, name)}`);
     const processes = this.#processes().map((pid) => `process ${pid} (${commandOf(pid)})${portsText(pid)}`);
     return [...processes, ...files];

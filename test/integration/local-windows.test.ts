@@ -22,8 +22,8 @@ it('on Windows, where a stop is a kill, the leader hands over first, and its log
   const stopped = nodeOf(clusters, id, first);
   expect(stopped.state).toEqual({ kind: 'stopped' });
   expect(await readFile(stopped.logFile, 'utf8')).toContain('starts to transfer leadership');
-  expect(expectLines.mock.calls.slice(-3).flat()).toEqual(
-    clusterOf(clusters, id).nodes.map(({ name }) => name !== first),
-  );
+  const { calls, contexts } = expectLines.mock;
+  const isPolled = (name: string) => calls[contexts.lastIndexOf(clusters.log(id, name))]?.[0];
+  for (const { name } of clusterOf(clusters, id).nodes) expect(isPolled(name)).toBe(name !== first);
   await leader(clusters, id, first);
 });
