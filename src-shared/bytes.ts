@@ -140,3 +140,10 @@ function pushPoint(bytes: number[], point: number): void {
 export function hasCapital(sought: Uint8Array): boolean {
   return /[\p{Lu}\p{Lt}]/u.test(toText(sought));
 }
+
+/** How many bytes two keys share at their beginning. */
+export function sharedLength(some: Uint8Array, other: Uint8Array): number {
+  let length = 0;
+  while (length < some.length && some[length] === other[length]) length++;
+  return length;
+}

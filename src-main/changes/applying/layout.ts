@@ -1,9 +1,10 @@
+import { sharedLength } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import { readEach } from '../../etcd/calls/value-pages';
 import { countIn, rangeAround } from '../cluster/key-counts';
 import type { ServerLimits } from '../cluster/server-limits';
 import type { Target } from '../cluster/target';
-import { sharedLength, writesOf } from '../rows/row';
+import { writesOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
 
 export interface BatchSize {

@@ -1,4 +1,4 @@
-import { sharedLength } from './row';
+import { sharedLength } from '@shared/bytes';
 
 /** What is known about keys that were seen one after the other. */
 export class KeySpan {

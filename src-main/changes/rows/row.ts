@@ -56,13 +56,6 @@ export function withoutPrevious(row: Row): Row {
   return { ...cut(row), from: row.from && cut(row.from) };
 }
 
-/** How many bytes two keys share at their beginning. */
-export function sharedLength(some: Uint8Array, other: Uint8Array): number {
-  let length = 0;
-  while (length < some.length && some[length] === other[length]) length++;
-  return length;
-}
-
 /** A key as an entry of a Map. */
 export function nameOf(key: Uint8Array): string {
   return Buffer.from(key.buffer, key.byteOffset, key.length).toString('latin1');

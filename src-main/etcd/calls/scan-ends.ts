@@ -1,4 +1,4 @@
-import { prefixEnd } from '@shared/bytes';
+import { prefixEnd, sharedLength } from '@shared/bytes';
 
 /** etcd may walk this many pages' keys for each page. */
 const MAX_PAGES_WALKED = 8;
@@ -59,10 +59,4 @@ export class ScanEnds {
     this.next = Buffer.compare(end, key) > 0 ? end : undefined;
     this.#read = 0;
   }
-}
-
-function sharedLength(some: Uint8Array, other: Uint8Array): number {
-  let length = 0;
-  while (length < some.length && some[length] === other[length]) length++;
-  return length;
 }
