@@ -29,7 +29,7 @@ import {
   rangeOperation,
   unchangedSince,
 } from '../etcd/calls/kv';
-import { checkedSince, wentBack } from '../etcd/calls/txn-since';
+import { checkedSince, wentBack } from '../etcd/calls/went-back';
 import { namingOldest } from '../etcd/watch/oldest-revision';
 import { valueForWindow } from '../base/bytes/value-for-window';
 import type { Log } from '../base/log';

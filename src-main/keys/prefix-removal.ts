@@ -6,7 +6,7 @@ import { expectedClusterOf } from '../etcd/expected-cluster';
 import { nextKey } from '../etcd/ranges';
 import { fewerThan, isSmallestPage, isTooLarge, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
-import { checkedSince } from '../etcd/calls/txn-since';
+import { checkedSince } from '../etcd/calls/went-back';
 import { checkHistory } from '../etcd/watch/watch-start';
 import { namingKey } from './contents/too-large';
 import { checkCount, countPrefix, createdUpTo, PREFIX_DEADLINE_MS } from './edits';

@@ -1,7 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
-import { range, txn } from '../../etcd/calls/kv';
+import { txn } from '../../etcd/calls/kv';
+import { revisionSince } from '../../etcd/calls/went-back';
 import type { TxnRequestSchema, TxnResponse } from '../../etcd/gen/kv_pb';
 import { isDone, isUntouched, type Present, readPresent } from '../cluster/present';
 import type { Target } from '../cluster/target';
@@ -49,12 +50,9 @@ export class Run {
   }
 
   /** Waits for a leader, and returns the present revision. WENT_BACK, OTHER_CLUSTER. */
-  async check(): Promise<bigint> {
+  check(): Promise<bigint> {
     const { client, revision, expected } = this.target;
-    const options = { signal: this.report.signal, heldAs: 'Txn', ...expected };
-    const { header } = await range(client, { key: this.#key, countOnly: true }, options);
-    if (!header || header.revision < revision) throw new Failure('WENT_BACK', { revision: String(revision) });
-    return header.revision;
+    return revisionSince(client, { key: this.#key, revision }, { signal: this.report.signal, ...expected });
   }
 
   /** Sends a transaction that writes those rows. null when it got no answer. A cancel does not end a call that was sent. */

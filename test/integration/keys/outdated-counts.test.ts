@@ -2,7 +2,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../../src-main/base/log';
 import { compact, put } from '../../../src-main/etcd/calls/kv';
-import { checkedSince } from '../../../src-main/etcd/calls/txn-since';
+import { checkedSince } from '../../../src-main/etcd/calls/went-back';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import * as edits from '../../../src-main/keys/edits';
 import { removeInBatches } from '../../../src-main/keys/prefix-removal';
