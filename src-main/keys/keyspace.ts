@@ -15,7 +15,7 @@ import { LiveKeys } from './index/live-keys';
 import { MAX_KEYS_MIB, MAX_REPORTED_RANGES_KIB } from '../etcd/limits';
 import { kibOf, mergeRanges } from '../etcd/ranges';
 import { orCancelled } from '../etcd/signals';
-import { allKeys, type KeySource, type Missed, type OtherHistory } from './source/source';
+import { allKeys, type KeyspaceSource, type Missed, type OtherHistory } from './source/source';
 
 type Scope = KeysStatus['scope'];
 
@@ -42,7 +42,7 @@ const refusals: ReadonlySet<string> = new Set(['TOO_MANY_GRANTS', 'DIFFERENT_CLU
  */
 export class Keyspace implements Disposable {
   readonly keys: LiveKeys;
-  readonly #source: KeySource;
+  readonly #source: KeyspaceSource;
   readonly #log: Log;
   readonly #changes = new KeyChanges();
   readonly #status = new LiveValue<KeysStatus>({
@@ -59,7 +59,7 @@ export class Keyspace implements Disposable {
   #isMidRevision = false;
 
   /** `maxMib`: what the keys may take up, in MiB. With more it fails with KEYS_TOO_LARGE, and keeps those it has. */
-  constructor(source: KeySource, log: Log, maxMib = MAX_KEYS_MIB) {
+  constructor(source: KeyspaceSource, log: Log, maxMib = MAX_KEYS_MIB) {
     this.keys = new LiveKeys(maxMib);
     this.#source = source;
     this.#log = log;

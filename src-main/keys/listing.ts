@@ -5,7 +5,7 @@ import { linkedAbort } from '../etcd/signals';
 import { Reconcile } from './reconcile';
 import { EventLoopYielder } from '../base/scheduling/slices';
 import type { KeyPage } from '../etcd/calls/key-pages';
-import { allKeys, type KeySource } from './source/source';
+import { allKeys, type KeyspaceSource } from './source/source';
 
 /** The progress of a listing. `total` is null until everything is counted. */
 export interface ListingProgress {
@@ -27,7 +27,7 @@ export interface ListingOptions {
  */
 export async function list(
   keys: LiveKeys,
-  source: KeySource,
+  source: KeyspaceSource,
   ranges: readonly KeyRange[],
   { signal, progress }: ListingOptions,
 ): Promise<bigint> {
@@ -88,7 +88,7 @@ const AT_ONCE = 8;
  * The result gives the pages of each range, and must be called in their order. Once the revision is known, it asks for the small ranges
  * together: a role with many of them would cost two round trips for each. Large ones wait for their turn, so that they do not share a narrow link.
  */
-function pagesInTurn(source: KeySource, ranges: readonly KeyRange[], signal: AbortSignal) {
+function pagesInTurn(source: KeyspaceSource, ranges: readonly KeyRange[], signal: AbortSignal) {
   let small: (KeyPage | null)[] = [];
   return async function* (range: KeyRange, revision: bigint | null): AsyncGenerator<KeyPage, void, void> {
     if (revision !== null && small.length === 0) {

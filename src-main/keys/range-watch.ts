@@ -3,7 +3,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { DisposableStore } from '../base/lifecycle';
-import type { KeyEvent, KeyListener, KeySource, Missed } from './source/source';
+import type { KeyEvent, KeyListener, KeyspaceSource, Missed } from './source/source';
 
 export interface FollowerOptions {
   readonly event: (event: KeyEvent) => void;
@@ -25,7 +25,7 @@ export class RangeWatch implements Disposable {
   #fail: (error: unknown) => void = () => undefined;
   #hasFailed = false;
 
-  constructor(source: KeySource, ranges: readonly KeyRange[], from: bigint, options: FollowerOptions) {
+  constructor(source: KeyspaceSource, ranges: readonly KeyRange[], from: bigint, options: FollowerOptions) {
     this.#options = options;
     this.missed = new Promise((resolve, reject) => {
       this.#fail = reject;

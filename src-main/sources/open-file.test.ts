@@ -7,7 +7,7 @@ import type { Pages } from '../base/bytes/entry';
 import { markedAsMasked } from './formats/masked';
 import { openFile, recogniseFile } from './open-file';
 import { sortInto } from './file/sort';
-import { Spool } from './file/spool';
+import { EntrySpool } from './file/spool';
 
 const { signal } = new AbortController();
 let folder: string;
@@ -122,7 +122,7 @@ it('a sort in several runs keeps every entry, and the order of equal keys', asyn
         value: Buffer.of(),
         line,
       }));
-      const spool = await Spool.open(join(folder, 'spool'));
+      const spool = await EntrySpool.open(join(folder, 'spool'));
       onTestFinished(() => spool.dispose());
       const blocks = await sortInto([entries], { spool, signal, run: { entries: 1500, bytes: Infinity } });
       const sorted = (await Promise.all(blocks.map((block) => spool.read(block)))).flat();

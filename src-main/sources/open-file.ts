@@ -14,7 +14,7 @@ import { shownKey } from './formats/shown-key';
 import type { OpenFile } from './source';
 import { TextInput } from './formats/text-input';
 import { sortInto } from './file/sort';
-import { type Block, Spool } from './file/spool';
+import { type Block, EntrySpool } from './file/spool';
 
 /** What is read at a time, and what a format is recognised by. Bytes. */
 const PIECE = 64 * 1024;
@@ -37,7 +37,7 @@ export async function openFile(
   spoolPath: string,
   signal: AbortSignal,
 ): Promise<OpenFile & { readonly summary: FileSummary }> {
-  const spool = await Spool.open(spoolPath);
+  const spool = await EntrySpool.open(spoolPath);
   try {
     const { blocks, input } = await sortFile(source, spool, signal);
     const { keys, first, common, lastKeys } = await checkSorted(spool, blocks, input.name, signal);
@@ -63,7 +63,11 @@ export async function openFile(
   }
 }
 
-function sortFile({ file, format, options = {}, prefix }: FileSource, spool: Spool, signal: AbortSignal) {
+function sortFile(
+  { file, format, options = {}, prefix }: FileSource,
+  spool: EntrySpool,
+  signal: AbortSignal,
+) {
   return withOpenFile(file.path, async (handle) => {
     const input = new TextInput(file.name, (await handle.stat()).size, async function* () {
       for (let offset = 0; ;) {
@@ -103,7 +107,7 @@ async function* accepted(batches: AsyncIterable<readonly FileEntry[]>, input: Te
 }
 
 /** Refuses a key that comes twice, and sums up the keys. `lastKeys` has the last one of each block. */
-async function checkSorted(spool: Spool, blocks: readonly Block[], name: string, signal: AbortSignal) {
+async function checkSorted(spool: EntrySpool, blocks: readonly Block[], name: string, signal: AbortSignal) {
   const [first, lastKeys]: [Uint8Array[], Uint8Array[]] = [[], []];
   let keys = 0;
   let last: FileEntry | undefined;

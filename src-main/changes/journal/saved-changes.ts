@@ -11,7 +11,7 @@ import type { Log } from '../../base/log';
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import { withoutPrevious } from '../rows/row';
 import { Rows } from '../rows/rows';
-import { Spool } from '../rows/spool';
+import { RowSpool } from '../rows/spool';
 import type { JournalEntry } from './entry';
 
 /** `change.json`. Its version also stands for the form of `rows`. To change either, see `FileFormat`. */
@@ -59,7 +59,7 @@ export class SavedChanges {
   /** Call this before the first write. Fails as `fileFailure`. */
   async save(entry: JournalEntry, rows: Rows, signal: AbortSignal): Promise<void> {
     const { id } = entry.change;
-    const [spool, yielder] = [Spool.create(join(this.folder, id, 'rows')), new EventLoopYielder()];
+    const [spool, yielder] = [RowSpool.create(join(this.folder, id, 'rows')), new EventLoopYielder()];
     this.#ids.add(id);
     try {
       for (let index = 0; index < rows.length; index++) {
@@ -88,7 +88,7 @@ export class SavedChanges {
 
   /** The caller releases them. Fails as `fileFailure`. */
   async rowsOf(id: string, signal: AbortSignal): Promise<Rows> {
-    const spool = Spool.open(join(this.folder, id, 'rows'));
+    const spool = RowSpool.open(join(this.folder, id, 'rows'));
     const [rows, yielder] = [new Rows(this.folder), new EventLoopYielder()];
     try {
       for (let offset = 0; offset < spool.size;) {

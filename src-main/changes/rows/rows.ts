@@ -2,7 +2,7 @@ import { type RowCounts, type RowKind, rowKinds } from '@shared/contract/changes
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import { KeySpan } from './key-span';
 import type { KeyWrite, Row } from './row';
-import { Spool } from './spool';
+import { RowSpool } from './spool';
 
 /** The bits of a row's flags. The lowest three are its kind. */
 const KIND = 7;
@@ -30,7 +30,7 @@ export class Rows {
   readonly keys = new KeySpan();
   readonly fromKeys = new KeySpan();
   readonly #folder: string;
-  readonly #spool: Spool;
+  readonly #spool: RowSpool;
   #offsets = new Float64Array(2);
   #weights = new Uint32Array(2);
   #flags = new Uint16Array(2);
@@ -39,7 +39,7 @@ export class Rows {
 
   constructor(folder: string) {
     this.#folder = folder;
-    this.#spool = Spool.temporary(folder);
+    this.#spool = RowSpool.temporary(folder);
   }
 
   get length(): number {

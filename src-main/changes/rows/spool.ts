@@ -21,7 +21,7 @@ import { decodeRow, encodedSize, RowBuffer } from './row-codec';
 const BLOCK = 64 * 1024;
 
 /** Rows one after the other, in a file that only its owner can read. Fails as `fileFailure`. */
-export class Spool {
+export class RowSpool {
   readonly #path: string;
   readonly #isTemporary: boolean;
   #file: number | null = null;
@@ -36,16 +36,16 @@ export class Spool {
   }
 
   /** Its file loses its name as soon as it is open, so the system removes it even when the app is killed. */
-  static temporary(folder: string): Spool {
-    return new Spool(join(folder, `${randomUUID()}.tmp`), true);
+  static temporary(folder: string): RowSpool {
+    return new RowSpool(join(folder, `${randomUUID()}.tmp`), true);
   }
 
-  static create(path: string): Spool {
-    return new Spool(path, false);
+  static create(path: string): RowSpool {
+    return new RowSpool(path, false);
   }
 
-  static open(path: string): Spool {
-    const spool = new Spool(path, false);
+  static open(path: string): RowSpool {
+    const spool = new RowSpool(path, false);
     try {
       spool.#file = openSync(path, 'r');
       spool.#written = fstatSync(spool.#file).size;

@@ -10,10 +10,10 @@ import { checkHistory, checkKeys } from '../../etcd/watch/watch-start';
 import { GrantsWatch } from './grants-watch';
 import { WatchSession } from '../../etcd/watch/watch';
 import { fewKeys, keyPages } from '../../etcd/calls/key-pages';
-import type { KeyEvent, KeyListener, KeySource, Missed, OtherHistory } from './source';
+import type { KeyEvent, KeyListener, KeyspaceSource, Missed, OtherHistory } from './source';
 
 /** The keys of a cluster, read through any endpoint that answers. Does not own the client. */
-export function etcdSource(client: EtcdClient, log: Log): KeySource {
+export function etcdSource(client: EtcdClient, log: Log): KeyspaceSource {
   const grants = new GrantsWatch(client);
   return {
     pages: (range, revision, signal) => keyPages(client, range, revision, signal),

@@ -6,7 +6,7 @@ import { toDisposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { endOf } from '../../etcd/ranges';
 import type { KeyPage } from '../../etcd/calls/key-pages';
-import type { KeyEvent, KeyListener, KeySource, OtherHistory } from './source';
+import type { KeyEvent, KeyListener, KeyspaceSource, OtherHistory } from './source';
 
 interface Watcher {
   readonly range: KeyRange;
@@ -14,7 +14,7 @@ interface Watcher {
 }
 
 /** A key store with revisions, like etcd's, that a test writes to, compacts and breaks. */
-export class FakeSource implements KeySource {
+export class FakeSource implements KeyspaceSource {
   readonly #log: KeyEvent[] = [];
   readonly #watchers = new Set<Watcher>();
   readonly #reconnects = new Listeners();

@@ -41,8 +41,8 @@ export interface KeyListener {
   failed(failure: FailureValue): void;
 }
 
-/** A source of keys: a cluster, or a test's. Failures are `Failure`s. */
-export interface KeySource {
+/** Where a keyspace lists and watches its names: a cluster, or a test's. Failures are `Failure`s. */
+export interface KeyspaceSource {
   /** Pages at the given revision, or at the newest. REVISION_COMPACTED when it is compacted meanwhile. */
   pages(range: KeyRange, revision: bigint | null, signal: AbortSignal): AsyncIterable<KeyPage>;
   /** All keys of a range in one page; null unless they are very few. */

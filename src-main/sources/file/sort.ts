@@ -1,6 +1,6 @@
 import { sortedInSlices } from '../../base/scheduling/slices';
 import type { FileEntry } from '../formats/format';
-import type { Block, Spool } from './spool';
+import type { Block, EntrySpool } from './spool';
 
 type Batches = AsyncIterable<readonly FileEntry[]> | Iterable<readonly FileEntry[]>;
 
@@ -10,7 +10,7 @@ interface Size {
 }
 
 export interface Sorting {
-  readonly spool: Spool;
+  readonly spool: EntrySpool;
   readonly signal: AbortSignal;
   /** What is sorted in memory at a time. */
   readonly run?: Size;
@@ -76,14 +76,14 @@ async function* regrouped(batches: Batches): AsyncGenerator<FileEntry[]> {
   if (block.length > 0) yield block;
 }
 
-async function written(spool: Spool, batches: Batches): Promise<Block[]> {
+async function written(spool: EntrySpool, batches: Batches): Promise<Block[]> {
   const blocks = [];
   for await (const entries of regrouped(batches)) blocks.push(await spool.write(entries));
   return blocks;
 }
 
 async function* mergedRuns(
-  spool: Spool,
+  spool: EntrySpool,
   runs: readonly (readonly Block[])[],
   signal: AbortSignal,
 ): AsyncGenerator<readonly FileEntry[], void> {

@@ -14,7 +14,7 @@ export interface Block {
 const HEAD = 12;
 
 /** A private temporary file of entries. It has no name on disk, so even a kill of the app leaves nothing behind. */
-export class Spool {
+export class EntrySpool {
   #size = 0;
 
   private constructor(
@@ -22,11 +22,11 @@ export class Spool {
     private readonly handle: FileHandle,
   ) {}
 
-  static open(path: string): Promise<Spool> {
+  static open(path: string): Promise<EntrySpool> {
     return withFileFailures(path, 'write', async () => {
       const handle = await open(path, 'wx+', PRIVATE_FILE);
       await rm(path);
-      return new Spool(path, handle);
+      return new EntrySpool(path, handle);
     });
   }
 

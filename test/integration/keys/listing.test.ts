@@ -11,7 +11,7 @@ import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { Failure } from '../../../src-main/base/failure';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
-import type { KeySource } from '../../../src-main/keys/source/source';
+import type { KeyspaceSource } from '../../../src-main/keys/source/source';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { until } from '../../support/until';
 
@@ -193,7 +193,7 @@ describe.each(etcdFolders())('a listing on etcd $version', ({ folder, version })
   it('starts again by itself when its revision is compacted, and shows no failure', async () => {
     const source = etcdSource(client, silentLog);
     const revisions = new Set<bigint>();
-    const pages: KeySource['pages'] = async function* (...asked) {
+    const pages: KeyspaceSource['pages'] = async function* (...asked) {
       for await (const page of source.pages(...asked)) {
         if (revisions.size === 0) {
           await put(client, { key: bytes('new') });
