@@ -13,15 +13,13 @@ import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { failureOf } from '../../rpc/failure';
 import UiButton from '../../ui/buttons/UiButton.vue';
-import UiField from '../../ui/form/UiField.vue';
-import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { showToast } from '../../ui/overlays/toast';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import KeyText from '../../values/KeyText.vue';
 import { formatNumber } from '../../words/format';
-import { useLeaseField } from './lease/lease-field';
+import LeaseFields from './lease/LeaseFields.vue';
 import { useLeaseInput } from './lease/lease-input';
 import { fieldOfFailure } from './drafts/create-form';
 import { guardOf } from './drafts/drafts';
@@ -32,7 +30,6 @@ import { guardOf } from './drafts/drafts';
  */
 const { connection, of } = defineProps<{ connection: ConnectionRef; of: KeyValue }>();
 const open = defineModel<boolean>('open', { required: true });
-const leaseField = useLeaseField();
 const form = useId();
 const { busy, error, attempt, conflicted, sender } = useAttempt({
   write: { does: 'changeLease', name: toText(of.key) },
@@ -119,28 +116,14 @@ async function attach(to: LeaseChoice): Promise<boolean> {
       <p class="max-h-32 overflow-y-auto font-mono text-xs break-all select-text">
         <KeyText :text="toText(of.key)" />
       </p>
-      <UiField
-        v-slot="field"
-        :label="t('keys.create.lease')"
+      <LeaseFields
+        v-model="text"
+        v-model:ttl="ttl"
         :hint="t('keys.create.leaseHint')"
         :error="fieldError"
-      >
-        <component
-          :is="leaseField"
-          v-bind="field"
-          v-model="text"
-          mono
-          :placeholder="t('keys.create.noLease')"
-        />
-      </UiField>
-      <UiField
-        v-slot="field"
-        :label="t('contents.ttl.label')"
-        :hint="t('contents.ttl.hint')"
-        :error="ttlError"
-      >
-        <UiNumberInput v-bind="field" v-model="ttl" :min="1" :suffix="t('contents.ttl.unit')" />
-      </UiField>
+        :ttl-hint="t('contents.ttl.hint')"
+        :ttl-error="ttlError"
+      />
       <UiBanner
         v-if="isChanged"
         tone="warn"

@@ -7,12 +7,10 @@ import { openReview } from '../../../changes/review';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
-import UiField from '../../../ui/form/UiField.vue';
-import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
-import { useLeaseField } from './lease-field';
+import LeaseFields from './LeaseFields.vue';
 import { useLeaseInput } from './lease-input';
 
 /** Asks for the lease of the picked keys, and opens the review. A new lease that no key gets runs out by itself. */
@@ -22,7 +20,6 @@ const { connection, source, count } = defineProps<{
   count: number;
 }>();
 const open = defineModel<boolean>('open', { required: true });
-const leaseField = useLeaseField();
 const form = useId();
 const { text, ttl, ttlError, lease } = useLeaseInput();
 const { busy, error, attempt } = useAttempt();
@@ -51,28 +48,14 @@ async function reviewNew(seconds: number): Promise<void> {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="title">
     <form :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
-      <UiField
-        v-slot="field"
-        :label="t('keys.create.lease')"
+      <LeaseFields
+        v-model="text"
+        v-model:ttl="ttl"
         :hint="t('selection.lease.hint')"
         :error="lease.ok ? null : t('keys.create.leaseInvalid')"
-      >
-        <component
-          :is="leaseField"
-          v-bind="field"
-          v-model="text"
-          mono
-          :placeholder="t('keys.create.noLease')"
-        />
-      </UiField>
-      <UiField
-        v-slot="field"
-        :label="t('contents.ttl.label')"
-        :hint="t('selection.lease.ttlHint')"
-        :error="ttlError"
-      >
-        <UiNumberInput v-bind="field" v-model="ttl" :min="1" :suffix="t('contents.ttl.unit')" />
-      </UiField>
+        :ttl-hint="t('selection.lease.ttlHint')"
+        :ttl-error="ttlError"
+      />
       <UiFailure v-if="error" :error="error" />
     </form>
     <template #footer>
