@@ -24,6 +24,9 @@ import { valuesArea } from './values/area';
 import { watchArea } from './watch/area';
 import { workloadArea } from './workload/area';
 import { timelineArea } from './timeline/area';
+import { accessArea } from './access/area';
+import { guardsArea } from './guards/area';
+import { routesArea } from './routes/area';
 
 /** Every area, by its name in the contract. One line here registers an area with the engine. */
 const areas = {
@@ -48,6 +51,9 @@ const areas = {
   timeline: timelineArea,
   patterns: patternsArea,
   drills: drillsArea,
+  access: accessArea,
+  guards: guardsArea,
+  routes: routesArea,
   // Opened last and so disposed of first, because jobs use the other areas.
   jobs: jobsArea,
 } satisfies { readonly [Name in AreaName]: OpenArea<EngineServices, Name> };

@@ -13,6 +13,8 @@ import { watchArea } from './areas/watch/area';
 import type { Area } from './navigation/area';
 import { workloadArea } from './areas/workload/area';
 import { timelineArea } from './areas/timeline/area';
+import { accessArea } from './areas/access/area';
+import { guardsArea } from './areas/guards/area';
 
 /** Every area, in the order of the rail and of the dock. This list is all the window knows about the areas. */
 export const areas: readonly Area[] = [
@@ -22,6 +24,7 @@ export const areas: readonly Area[] = [
   keysArea,
   watchArea,
   leasesArea,
+  accessArea,
   patternsArea,
   settingsArea,
   terminalArea,
@@ -30,4 +33,5 @@ export const areas: readonly Area[] = [
   workloadArea,
   drillsArea,
   timelineArea,
+  guardsArea,
 ];

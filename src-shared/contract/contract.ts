@@ -20,6 +20,9 @@ import { values } from './values';
 import { watch } from './watch';
 import { workload } from './workload';
 import { timeline } from './timeline';
+import { access } from './access';
+import { guards } from './guards';
+import { routes } from './routes';
 
 /** Everything that a window can ask of the engine, over any transport: one entry per area. */
 export const contract = {
@@ -45,6 +48,9 @@ export const contract = {
   timeline,
   patterns,
   drills,
+  access,
+  guards,
+  routes,
 };
 
 /** The name of an area, the same on both sides. */

@@ -4,6 +4,8 @@ import files from './failures-of-files';
 import formats from './failures-of-formats';
 import history from './failures-of-history';
 import members from './failures-of-members';
+import routes from './failures-of-routes';
+import users from './failures-of-users';
 import sources from './failures-of-sources';
 
 /**
@@ -148,6 +150,8 @@ export default {
   ...sources,
   ...formats,
   ...history,
+  ...users,
+  ...routes,
   ENDPOINT_UNREACHABLE: {
     what: '{endpoint} cannot be reached: {reason}.',
     notRunning: '{endpoint} is not running.',

@@ -12,6 +12,8 @@ import leases from './leases';
 import local from './local';
 import logs from './logs';
 import members from './members';
+import membership from './membership';
+import security from './security';
 import patterns from './patterns';
 import playground from './playground';
 import reasons from './reasons';
@@ -33,6 +35,9 @@ import workload from './workload';
 import replay from './replay';
 import story from '@shared/story/en';
 import timeline from './timeline';
+import access from './access';
+import guards from './guards';
+import routes from './routes';
 
 /** How figures are written, as a BCP 47 tag. */
 export const locale = 'en-US';
@@ -48,6 +53,8 @@ export const texts = {
   toolchain,
   local,
   members,
+  security,
+  membership,
   logs,
   keys,
   etcdctl,
@@ -74,4 +81,7 @@ export const texts = {
   story,
   replay,
   timeline,
+  access,
+  guards,
+  routes,
 };

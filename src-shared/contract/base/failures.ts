@@ -4,6 +4,9 @@ import { changeFailures } from './failures-of-changes';
 import { historyFailures } from './failures-of-history';
 import { sourceFailures } from './failures-of-sources';
 import { fileFailures } from './failures-of-files';
+import { routeFailures } from './failures-of-routes';
+import { userFailures } from './failures-of-users';
+import { memberFailures } from './failures-of-members';
 import { localFailures } from './failures-of-local';
 import {
   answerReason,
@@ -61,6 +64,9 @@ const single = {
   ...sourceFailures,
   ...changeFailures,
   ...historyFailures,
+  ...memberFailures,
+  ...userFailures,
+  ...routeFailures,
   /** No node of a drill's cluster is what an action names, such as `n7` or `follower`. */
   DRILL_NO_TARGET: v.object({ target: v.string() }),
   /** The cluster of a drill did not become healthy and reachable within a minute. */

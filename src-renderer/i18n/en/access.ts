@@ -1,0 +1,4 @@
+export default {
+  title: 'Access',
+  since: 'Since {since}',
+};

@@ -1,0 +1,2 @@
+/** Failures of routes. */
+export default {};

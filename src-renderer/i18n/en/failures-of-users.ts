@@ -1,0 +1,2 @@
+/** Failures of users and roles. */
+export default {};

@@ -1,0 +1,4 @@
+export default {
+  title: 'Guards',
+  since: 'Since {since}',
+};

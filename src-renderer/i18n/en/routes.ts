@@ -1,0 +1,4 @@
+export default {
+  title: 'Routes',
+  since: 'Since {since}',
+};

@@ -1,0 +1,2 @@
+/** The failures of routes. See `failures.ts`. */
+export const routeFailures = {} as const;
