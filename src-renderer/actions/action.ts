@@ -1,4 +1,5 @@
 import type { Component } from 'vue';
+import type { Need } from '../connection/needs';
 import type { MenuItem } from '../ui/overlays/menu';
 import { shortcutText } from './shortcut';
 import type { Command } from './commands';
@@ -22,6 +23,8 @@ export interface Action<Subject> {
   readonly shortcut?: string;
   /** Whether it changes data in etcd: a read-only connection refuses it. */
   readonly writes?: boolean;
+  /** What the etcd user's roles must allow. */
+  readonly needs?: (subject: Subject) => Need;
   /** Whether it destroys something: it is shown in red. */
   readonly destroys?: boolean;
   /** Whether it makes sense for the subject; otherwise it is hidden. */

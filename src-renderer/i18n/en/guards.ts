@@ -1,4 +1,5 @@
 export default {
   title: 'Guards',
+  cluster: 'Cluster',
   since: 'Since {since}',
 };

@@ -12,6 +12,7 @@ const {
   busy,
   inBackground,
   disabled,
+  refusal,
   type = 'button',
 } = defineProps<{
   variant?: ButtonVariant | undefined;
@@ -21,6 +22,8 @@ const {
   /** Whether the user may go on editing its dialog while it is busy. */
   inBackground?: boolean | undefined;
   disabled?: boolean | undefined;
+  /** Why it cannot be used, as a sentence: disables it, and is its hint. */
+  refusal?: string | null | undefined;
   type?: 'button' | 'submit' | undefined;
 }>();
 lockDialogWhile(() => busy && !inBackground);
@@ -30,7 +33,9 @@ lockDialogWhile(() => busy && !inBackground);
   <button
     :type="type"
     :class="buttonClass(variant, size, 'text')"
-    :disabled="disabled || busy"
+    :disabled="disabled || busy || Boolean(refusal)"
+    :aria-description="refusal ?? undefined"
+    :data-hint="refusal ?? undefined"
     :aria-busy="busy || undefined"
   >
     <LoaderCircle v-if="busy" class="size-3.5 animate-spin" aria-hidden="true" />

@@ -10,6 +10,7 @@ const {
   size = 'md',
   variant = 'ghost',
   disabled,
+  refusal,
   busy,
   // Vue would turn an absent boolean into false, which means "a toggle that is off".
   pressed = null,
@@ -19,6 +20,8 @@ const {
   size?: ButtonSize | undefined;
   variant?: ButtonVariant | undefined;
   disabled?: boolean | undefined;
+  /** Why it cannot be used, as a sentence: disables it, and is its hint. */
+  refusal?: string | null | undefined;
   busy?: boolean | undefined;
   pressed?: boolean | null | undefined;
 }>();
@@ -29,10 +32,11 @@ const {
     type="button"
     :class="buttonClass(variant, size, 'icon')"
     :aria-label="label"
-    :data-hint="label"
+    :data-hint="refusal ?? label"
     :aria-pressed="pressed ?? undefined"
     :aria-busy="busy || undefined"
-    :disabled="disabled || busy"
+    :disabled="disabled || busy || Boolean(refusal)"
+    :aria-description="refusal ?? undefined"
   >
     <LoaderCircle v-if="busy" class="size-4 animate-spin" aria-hidden="true" />
     <component :is="icon" v-else :class="size === 'sm' ? 'size-3.5' : 'size-4'" aria-hidden="true" />
