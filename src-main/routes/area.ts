@@ -1,10 +1,10 @@
-import { LiveValue } from '../base/live';
 import type { Implementer } from '../rpc/implementer';
-import { serveLive } from '../rpc/streams';
 
-/** Registers the area. List here the services that it needs. */
+/** Registers the area. */
 export function routesArea(_services: object, os: Implementer['routes']) {
-  const state = new LiveValue({ since: new Date().toISOString() });
-  const router = { watch: os.watch.handler(({ signal }) => serveLive(state, signal)) };
+  const router = {
+    sshHosts: os.sshHosts.handler(() => []),
+    trustHostKey: os.trustHostKey.handler(() => undefined),
+  };
   return { router };
 }
