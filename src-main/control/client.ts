@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { createORPCClient, ORPCError } from '@orpc/client';
 import { RPCLink } from '@orpc/client/message-port';
 import type { ContractRouterClient } from '@orpc/contract';
+import { type Confirmable, confirmationHeader } from '@shared/contract/base/writes';
 import type { contract } from '@shared/contract/contract';
 import { version } from '../../package.json';
 import { dataFolderPath } from '../base/files/data-folder-path';
@@ -13,7 +14,7 @@ import { EngineUnavailable } from './unavailable';
 
 // Every command loads this file, so it takes only the contract's types, and nothing of the engine.
 
-export type EngineClient = ContractRouterClient<typeof contract>;
+export type EngineClient = ContractRouterClient<typeof contract, Confirmable>;
 
 export interface ClientOptions {
   /** The user's data folder by default. */
@@ -60,7 +61,12 @@ async function attempt<T>(socket: MessageSocket, work: (engine: EngineClient) =>
   // oRPC would wait for ever for the answer to a call that starts after the close.
   const refuseWhenClosed = <R>({ next }: { next: () => Promise<R> }) =>
     socket.isOpen ? next() : Promise.reject(new EngineUnavailable(texts.control.lost));
-  const link = new RPCLink({ ...wire, port: socket, interceptors: [refuseWhenClosed] });
+  const link = new RPCLink<Confirmable>({
+    ...wire,
+    port: socket,
+    headers: ({ context }) => confirmationHeader(context),
+    interceptors: [refuseWhenClosed],
+  });
   try {
     return { result: await work(createORPCClient(link)) };
   } catch (error) {

@@ -1,6 +1,7 @@
 import { createORPCClient } from '@orpc/client';
 import type { ContractRouterClient } from '@orpc/contract';
 import type { contract } from '@shared/contract/contract';
+import { confirming } from './confirmation';
 import { EngineConnection } from './connection';
 import { connect } from './transport';
 import type { Sender } from './wire';
@@ -15,7 +16,7 @@ export const connection = new EngineConnection(connect);
  * across reconnects. A call throws a failure that `failureOf` understands, `TransportLost` when the transport broke, or
  * an error with a bug's detail.
  */
-export const engine: Engine = createORPCClient(connection);
+export const engine: Engine = createORPCClient(confirming(connection));
 
 /** Whether the engine answers. The window shows `lost` to the user; the page reconnects by itself when it can. */
 export const transportState = connection.state;

@@ -1,6 +1,7 @@
 import { RPCLink } from '@orpc/client/message-port';
 import { type Base64, portableBase64 } from '@shared/base64';
 import { wireWith } from '@shared/contract/base/bytes';
+import { type Confirmable, confirmationHeader } from '@shared/contract/base/writes';
 import type { Transport } from './session';
 
 /** Since Chrome 140. */
@@ -27,7 +28,7 @@ export function pageBase64(native: NativeBytes = Uint8Array as NativeBytes): Bas
 
 /** The options of a call that say which part of the window makes it: `engine.keys.put(input, sender)`. */
 export interface Sender {
-  readonly context: { readonly sender?: string };
+  readonly context: Confirmable & { readonly sender?: string };
 }
 
 /** A name that no other window chooses. `crypto.randomUUID` is missing in an audience's page, which is not a secure context. */
@@ -42,6 +43,13 @@ let senders = 0;
 /** A sender that differs from all others, in any window. */
 export function newSender(): Sender {
   return { context: { sender: `${THIS_WINDOW}/${++senders}` } };
+}
+
+/** The options of a write that the user has confirmed in a dialog that shows its facts and names the cluster. */
+export function asConfirmed<Options extends Partial<Sender> & { readonly signal?: AbortSignal }>(
+  options?: Options,
+) {
+  return { ...options, context: { ...options?.context, confirmed: true } };
 }
 
 /** A MessagePort or a WebSocket. */
@@ -60,7 +68,10 @@ export function linkOver(channel: Channel, send: (message: string) => void): Tra
   };
   return new RPCLink({
     ...wireWith(pageBase64()),
-    headers: ({ context }: Sender) => ({ sender: context.sender ?? THIS_WINDOW }),
+    headers: ({ context }: Sender) => ({
+      sender: context.sender ?? THIS_WINDOW,
+      ...confirmationHeader(context),
+    }),
     port: { on, postMessage: send },
   });
 }

@@ -350,8 +350,12 @@ export default {
     next: 'Close one that you no longer need.',
   },
   READ_ONLY: {
-    what: 'This connection is read-only, so it cannot {action}. Nothing was sent.',
-    next: 'Use a connection that allows writes.',
+    what: 'This connection is read-only, so nothing was sent.',
+    next: 'Choose “Unlock for 10 minutes” in the top bar, or change the connection’s access.',
+  },
+  CONFIRMATION_NEEDED: {
+    what: '“{name}” asks before each write, so nothing was sent.',
+    next: 'Try again, and confirm the write.',
   },
   OTHER_CLUSTER: {
     what: 'Another cluster answers at {endpoint} now, or this one was restored. Nothing was changed there.',

@@ -17,6 +17,7 @@ import {
   pemReason,
   shellReason,
 } from './reasons';
+import { writeQuestion } from './writes';
 
 /** Keys of [key, rangeEnd) (see `keyRange`), and what a user's roles grant on all of them. */
 const permittedRange = v.object({
@@ -273,6 +274,8 @@ const single = {
    * such as Put.
    */
   READ_ONLY: v.object({ action: v.string() }),
+  /** The connection asks before each write. Nothing was sent: repeat the call as `confirmed` if the user agrees. */
+  CONFIRMATION_NEEDED: writeQuestion,
   /**
    * Another cluster answers at the endpoint than the one that the call was meant for. Nothing was sent. `action` is the
    * call's name, such as Txn.
@@ -287,7 +290,7 @@ const single = {
   HISTORY_UNSTEADY: v.object({}),
   /** A folder does not have the keys that the user confirmed, as after a restore. */
   COUNT_OUTDATED: v.object({}),
-  /** The user cancelled a held write before it was sent. `action` is the call's name, such as Put. */
+  /** The user declined a write, or cancelled a held one before it was sent. `action` is the call's name, such as Put. */
   NOT_SENT: v.object({ action: v.string() }),
   /** A write waited for a leader until no endpoint answered any more. It was not sent. */
   WRITE_DROPPED: v.object({}),

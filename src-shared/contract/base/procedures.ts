@@ -1,6 +1,7 @@
 import { eventIterator, oc } from '@orpc/contract';
 import * as v from 'valibot';
 import { failures } from './failures';
+import type { WriteIntent } from './writes';
 
 type Errors = { [C in keyof typeof failures]: { data: (typeof failures)[C] } };
 const errors = Object.fromEntries(
@@ -8,7 +9,28 @@ const errors = Object.fromEntries(
 ) as unknown as Errors;
 
 /** Every procedure can fail with any expected failure, and with nothing else that the user could fix. */
-export const procedure = oc.errors(errors);
+export const procedure = oc.$meta<ProcedureMeta>({}).errors(errors);
+
+export interface ProcedureMeta {
+  /** Set by `writing`. Takes the input as it arrives; null when the call writes nothing. */
+  readonly intentOf?: (input: unknown) => WriteIntent | null;
+}
+
+/**
+ * A procedure that writes to a cluster. The engine asks `intent` what a call would write, and refuses it with READ_ONLY or
+ * CONFIRMATION_NEEDED as the connection's access demands. `intent` returns null for an input that writes nothing.
+ */
+export function writing<I extends v.GenericSchema>(
+  input: I,
+  intent: (input: v.InferOutput<I>) => WriteIntent | null,
+) {
+  const intentOf = (raw: unknown) => {
+    const parsed = v.safeParse(input, raw);
+    // An invalid input never reaches the procedure.
+    return parsed.success ? intent(parsed.output) : null;
+  };
+  return procedure.meta({ intentOf }).input(input);
+}
 
 /**
  * A procedure that follows a small state: it yields the whole state at once, then again after each change, at
