@@ -7,14 +7,14 @@ import type { Event } from '../../etcd/gen/mvcc_pb';
 import { Event_EventType } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import { checkHistory, checkKeys } from '../../etcd/watch/watch-start';
-import { GrantsWatch } from './grants-watch';
+import { GrantsWatch } from '../../etcd/rights/grants-watch';
 import { WatchSession } from '../../etcd/watch/watch';
 import { fewKeys, keyPages } from '../../etcd/calls/key-pages';
 import type { KeyEvent, KeyListener, KeyspaceSource, Missed, OtherHistory } from './source';
 
 /** The keys of a cluster, read through any endpoint that answers. Does not own the client. */
 export function etcdSource(client: EtcdClient, log: Log): KeyspaceSource {
-  const grants = new GrantsWatch(client);
+  const grants = GrantsWatch.of(client);
   return {
     pages: (range, revision, signal) => keyPages(client, range, revision, signal),
     few: (range, revision, signal) => fewKeys(client, range, revision, signal),
@@ -30,7 +30,7 @@ export function etcdSource(client: EtcdClient, log: Log): KeyspaceSource {
     checkKeys: (range, revision, keys, signal) => checkKeys(client, { ...range, revision }, keys, signal),
     onRegranted: (listener) => grants.follow(listener),
     certificateUser: () => client.certificateUser,
-    granted: (user) => grants.ask(user),
+    granted: (user) => grants.ask(user).then(({ read }) => read),
   };
 }
 

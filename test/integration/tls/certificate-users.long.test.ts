@@ -8,7 +8,7 @@ import { getKey } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { systemTls } from '../../../src-main/etcd/tls/security';
-import { GrantsWatch } from '../../../src-main/keys/source/grants-watch';
+import { GrantsWatch } from '../../../src-main/etcd/rights/grants-watch';
 import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { remoteOf } from '../../support/etcd/remote';
@@ -69,7 +69,7 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
     const client = clientOf(secure, ca.issue('alice', { name: 'alice' }));
     const call = vi.spyOn(client, 'call');
     const asked = () => call.mock.calls.map(([method]) => method.name);
-    store.add(new GrantsWatch(client).follow(() => undefined));
+    store.add(GrantsWatch.of(client).follow(() => undefined));
     await until('it has looked three times', () => asked().length >= 4);
     expect(asked()).toEqual(['UserList', 'UserList', 'Status', 'Status']);
   });

@@ -1,10 +1,11 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Failure } from '../../base/failure';
-import { grantsOf } from '../../etcd/calls/grants';
-import type { EtcdClient } from '../../etcd/client/client';
+import { toDisposable } from '../../base/lifecycle';
+import { grantsOf } from '../calls/grants';
+import type { EtcdClient } from '../client/client';
 import { GrantsWatch } from './grants-watch';
 
-vi.mock('../../etcd/calls/grants', { spy: true });
+vi.mock('../calls/grants', { spy: true });
 
 it.each([
   [2, 26],
@@ -14,8 +15,9 @@ it.each([
   onTestFinished(() => void vi.useRealTimers());
   vi.mocked(grantsOf).mockClear().mockResolvedValue({ read: [], write: [], roles });
   const refusal = new Failure('PERMISSION_DENIED', { user: 'ann', action: 'Status', key: null });
-  const client = { user: 'ann', call: () => Promise.reject(refusal) } as unknown as EtcdClient;
-  const following = new GrantsWatch(client).follow(() => undefined);
+  const onReconnect = () => toDisposable(() => undefined);
+  const client = { user: 'ann', call: () => Promise.reject(refusal), onReconnect } as unknown as EtcdClient;
+  const following = GrantsWatch.of(client).follow(() => undefined);
   await vi.advanceTimersByTimeAsync(100_000);
   await following.dispose();
   expect(grantsOf).toHaveBeenCalledTimes(times);
