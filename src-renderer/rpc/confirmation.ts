@@ -1,6 +1,6 @@
-import { type ClientLink, ORPCError } from '@orpc/client';
+import type { ClientLink } from '@orpc/client';
 import type { WriteQuestion } from '@shared/contract/base/writes';
-import { failureOf } from './failure';
+import { failureOf, WriteDeclined } from './failure';
 import type { Sender } from './wire';
 
 /** Shows the question, and resolves to whether the user agrees. `signal` aborts when the call is cancelled. */
@@ -18,7 +18,7 @@ export function confirmWritesWith(asker: Ask): () => void {
 
 /**
  * Asks the user when the engine wants a confirmation, and repeats the call as confirmed, so that no view has to. The call fails with
- * NOT_SENT when the user declines.
+ * `WriteDeclined` when the user declines.
  */
 export function confirming(link: ClientLink<Sender['context']>): ClientLink<Sender['context']> {
   return {
@@ -30,7 +30,7 @@ export function confirming(link: ClientLink<Sender['context']>): ClientLink<Send
         if (failure?.code !== 'CONFIRMATION_NEEDED' || !ask) throw error;
         const isAgreed = await ask(failure.data, options.signal);
         options.signal?.throwIfAborted();
-        if (!isAgreed) throw new ORPCError('NOT_SENT', { data: { action: failure.data.action } });
+        if (!isAgreed) throw new WriteDeclined(failure.data.action);
         return link.call(path, input, { ...options, context: { ...options.context, confirmed: true } });
       }
     },

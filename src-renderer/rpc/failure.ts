@@ -14,6 +14,13 @@ export class TransportLost extends Error {
   }
 }
 
+/** The user answered no when asked to confirm a write. Nothing was sent, and there is nothing to report. */
+export class WriteDeclined extends ORPCError<'NOT_SENT', { action: string }> {
+  constructor(action: string) {
+    super('NOT_SENT', { data: { action } });
+  }
+}
+
 /**
  * Returns the expected failure in a thrown value, or in one that is already data. Returns null for a bug, a
  * lost transport (`TransportLost`) or a cancelled call.

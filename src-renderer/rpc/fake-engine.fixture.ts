@@ -93,6 +93,8 @@ for (const stream of [
   fakeEngine.keys.search.complete,
   fakeEngine.keys.search.bookmarks.watch,
   fakeEngine.changes.journal,
+  fakeEngine.guards.watch,
+  fakeEngine.guards.rights,
 ])
   answerAlways(stream, () => new Promise(() => undefined));
 answerAlways(fakeEngine.keys.contents.store, () => Promise.resolve('other'));

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { connectionRef } from './base/connection-ref';
 import { live, procedure } from './base/procedures';
 import type { ConnectionAccess } from './connections';
+import { ownRights } from './rights';
 
 /** How long an unlock lasts. */
 export const UNLOCK_MINUTES = 10;
@@ -24,4 +25,5 @@ export const guards = {
   unlock: procedure.input(ofConnection).output(v.void()),
   /** Ends an unlock. Work that has begun runs to its end. */
   lock: procedure.input(ofConnection).output(v.void()),
+  rights: ownRights,
 };

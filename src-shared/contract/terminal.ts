@@ -36,6 +36,12 @@ export const etcdctlNote = v.variant('kind', [
   v.object({ kind: v.literal('serverName'), name: v.string() }),
   /** The connection has endpoints with and without TLS; etcdctl cannot mix them. */
   v.object({ kind: v.literal('onlyTls') }),
+  /** The connection has this namespace, as shown. etcdctl does not apply it. */
+  v.object({ kind: v.literal('namespace'), prefix: v.string() }),
+  /** The connection was locked and nothing can refuse etcdctl's writes, so the terminal got neither endpoints nor credentials. */
+  v.object({ kind: v.literal('withheld') }),
+  /** The connection has a lock by now, but nothing can refuse this etcdctl's writes. */
+  v.object({ kind: v.literal('unguarded') }),
   /** Nodes whose port another program has; etcdctl does not ask there. */
   v.object({ kind: v.literal('portTaken'), nodes: v.array(v.string()) }),
   /** Its endpoints lead to different clusters; etcdctl asks none of them, except on Windows. */
