@@ -46,6 +46,12 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
       clusters.setKeepRunning(input.cluster, input.keep),
     ),
     setShared: os.setShared.handler(({ input }) => clusters.setShared(input.cluster, input.isShared)),
+    signIn: os.signIn.handler(({ input: { cluster, user, password } }) =>
+      clusters.protection(cluster).signIn({ name: user, password }),
+    ),
+    password: os.password.handler(({ input }) => ({
+      password: clusters.protection(input.cluster).user.value?.password ?? null,
+    })),
     setEtcd: os.setEtcd.handler(({ input }) =>
       clusters.setEtcd(input.cluster, input.etcdPath, input.version),
     ),

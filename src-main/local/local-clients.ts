@@ -1,32 +1,31 @@
 import type { ConnectionSpec } from '@shared/contract/connections';
-import { type Cluster, type ClustersState, strandedNodes } from '@shared/contract/local';
+import { type Cluster, strandedNodes } from '@shared/contract/local';
 import { Failure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
-import type { Live } from '../base/live';
 import type { Log } from '../base/log';
 import { EtcdClient } from '../etcd/client/client';
 import { openCredentials } from '../etcd/client/credentials';
 import { isLeaderLost } from '../members/leader';
-import type { MemberObserver } from '../members/observer';
+import type { LocalClusters } from './local-clusters';
 import { runningUrls } from './running-urls';
+
+type Clusters = Pick<LocalClusters, 'state' | 'observer' | 'protection'>;
 
 /**
  * An etcd client for each local cluster in use, with its nodes that run as endpoints (see `runningUrls`). It is disposed
  * of with its cluster.
  */
 export class LocalClients implements Disposable {
-  readonly #state: Live<ClustersState>;
-  readonly #observerOf: (cluster: string) => MemberObserver;
+  readonly #clusters: Clusters;
   readonly #log: Log;
   readonly #clients = new Map<string, EtcdClient>();
   readonly #store = new DisposableStore();
 
   /** What the observer of a cluster knows of it, its client knows as well. */
-  constructor(state: Live<ClustersState>, observerOf: (cluster: string) => MemberObserver, log: Log) {
-    this.#state = state;
-    this.#observerOf = observerOf;
+  constructor(clusters: Clusters, log: Log) {
+    this.#clusters = clusters;
     this.#log = log;
-    this.#store.add(state.onChange(() => this.#follow()));
+    this.#store.add(clusters.state.onChange(() => this.#follow()));
   }
 
   /** NOT_FOUND when the cluster does not exist. */
@@ -35,8 +34,11 @@ export class LocalClients implements Disposable {
     if (!endpoints) throw new Failure('NOT_FOUND', { what: 'cluster', name: cluster });
     const known = this.#clients.get(cluster);
     if (known) return known;
-    const { lineage, state } = this.#observerOf(cluster);
-    const credentials = openCredentials({ user: null, tls: null, lineage });
+    const { lineage, state } = this.#clusters.observer(cluster);
+    const { credentials: own, tls, user } = this.#clusters.protection(cluster);
+    // Without TLS, the default finds out what else answers at a node's port.
+    const security = tls ? own.security : undefined;
+    const credentials = { ...openCredentials({ user: null, tls: null, security, lineage }), tokens: own.tokens };
     const leaderLost = () => isLeaderLost(state.value);
     const cutOff = () => {
       const found = this.#find(cluster);
@@ -45,6 +47,8 @@ export class LocalClients implements Disposable {
     const client = this.#store.add(
       new EtcdClient({ endpoints, credentials, leaderLost, cutOff, log: this.#log }),
     );
+    // The listener lives as long as the cluster.
+    user.onChange(() => client.reconnect({ credentials }));
     this.#clients.set(cluster, client);
     return client;
   }
@@ -53,7 +57,8 @@ export class LocalClients implements Disposable {
   spec(cluster: string): ConnectionSpec {
     const found = this.#find(cluster);
     if (!found) throw new Failure('NOT_FOUND', { what: 'cluster', name: cluster });
-    return { endpoints: found.nodes.map(({ clientUrl }) => clientUrl), user: null, tls: null };
+    const { tls, user } = this.#clusters.protection(cluster);
+    return { endpoints: found.nodes.map(({ clientUrl }) => clientUrl), user: user.value, tls };
   }
 
   dispose(): Promise<void> {
@@ -74,7 +79,7 @@ export class LocalClients implements Disposable {
   }
 
   #find(cluster: string): Cluster | undefined {
-    return this.#state.value.clusters.find(({ id }) => id === cluster);
+    return this.#clusters.state.value.clusters.find(({ id }) => id === cluster);
   }
 
   #endpointsOf(cluster: string): readonly string[] | null {

@@ -22,6 +22,8 @@ import type { DataFaults } from './membership/data-faults';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { asChosen } from './cluster/own-etcd';
 import { databasesOf, savedEntriesOf } from './recovery/databases';
+import type { Protection } from './security/protection';
+import type { User } from './security/user-file';
 import { Registry, type RegistryOptions } from './registry';
 
 /** The clusters of this app: real etcd processes on this machine, which it starts, watches and ends. */
@@ -62,6 +64,16 @@ export class LocalClusters implements Disposable {
     return this.#cluster(cluster).watch.observer;
   }
 
+  /** The certificates and the user of a cluster. Throws NOT_FOUND. */
+  protection(cluster: string): Protection {
+    return this.#cluster(cluster).protection;
+  }
+
+  /** See `Protection.setUser`. */
+  setUser(cluster: string, user: User): void {
+    this.protection(cluster).setUser(user);
+  }
+
   /** The log of a node. Throws NOT_FOUND. */
   log(cluster: string, node: string): NodeLog {
     const found = this.#cluster(cluster);
@@ -80,7 +92,7 @@ export class LocalClusters implements Disposable {
    */
   async create(input: CreateCluster, drill?: string): Promise<string> {
     this.#registry.refuseWhenClosing();
-    checkTuning(input.tuning, input.size);
+    checkTuning(input.tuning, input.size, input.security);
     const etcd = await this.#registry.resolve(input.etcdPath);
     const cluster = await this.#registry.oneByOne(() => this.#registry.make(input, etcd, drill));
     const failures = await cluster.startNew();
@@ -126,9 +138,9 @@ export class LocalClusters implements Disposable {
 
   /** Creates a cluster of the same shape without the data; see `create`. */
   async duplicate(id: string, name: string): Promise<string> {
-    const { etcd, tuning, nodes } = this.#cluster(id).record;
+    const { etcd, tuning, nodes, security } = this.#cluster(id).record;
     refuseSharedPort(tuning);
-    return this.create({ name, size: nodes.length, etcdPath: etcd.path, tuning, firstPort: null });
+    return this.create({ name, size: nodes.length, etcdPath: etcd.path, tuning, firstPort: null, security });
   }
 
   async setKeepRunning(cluster: string, keepRunning: boolean): Promise<void> {

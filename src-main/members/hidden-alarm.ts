@@ -12,13 +12,13 @@ const LIST_EVERY_MS = 30_000;
 
 /**
  * Reads the worst alarm of a member that hides its status, from `/health`, which needs no password. Since etcd 3.5; it does not say
- * which member raised the alarm. Only for plain HTTP. While the member does not answer, what it said last stays.
+ * which member raised the alarm. With TLS it knows none. While the member does not answer, what it said last stays.
  */
 export function hiddenAlarmAt(url: string, clock: Clock): () => Promise<Alarm['kind'] | undefined> {
   let askedAt = -Infinity;
   let known: Alarm['kind'] | undefined;
   return async () => {
-    if (clock() - askedAt < EVERY_MS) return known;
+    if (!url.startsWith('http:') || clock() - askedAt < EVERY_MS) return known;
     askedAt = clock();
     const health = `${url}/health?serializable=true`;
     const first = await beginningOf(health);

@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { live, procedure } from './base/procedures';
+import { tlsOptions } from './connections';
 import { lastingFault, linkFault, strandedBy } from './links';
+import { clusterSecurity } from './local-security';
 import { DEFAULT_QUOTA } from './members';
 import { at, type ClusterNode, clusterNode, pid, voterNodes, withoutRemoved } from './nodes';
 
@@ -69,6 +71,13 @@ export const cluster = v.object({
   keepRunning: v.boolean(),
   /** Whether other users of the machine may connect. Only Linux can keep them out. */
   isShared: v.boolean(),
+  security: clusterSecurity,
+  /** The files that a client needs; null without TLS. */
+  tls: v.nullable(tlsOptions),
+  /** The user that Quorate signs in as; null when it has none, or the members have refused its password. */
+  user: v.nullable(v.string()),
+  /** Set until authentication is on in a cluster with a password, which is as soon as its members serve. */
+  awaitsAuth: v.optional(v.literal(true)),
   /** The title of the drill that made it, if the app was killed before it could delete it. */
   leftByDrill: v.optional(v.string()),
   folder: v.string(),
@@ -137,6 +146,8 @@ export const createCluster = v.object({
   tuning: clusterTuning,
   /** The first of 2 × size consecutive ports on 127.0.0.1; null to find free ones. */
   firstPort: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(1024), v.maxValue(65_535))),
+  /** `none` when omitted. */
+  security: v.optional(clusterSecurity),
 });
 export type CreateCluster = v.InferOutput<typeof createCluster>;
 
@@ -159,7 +170,7 @@ export const snapshotFile = v.object({
   raises: v.boolean(),
   /** Whether it ends with a checksum, which matches. A node's own database has none. */
   hasChecksum: v.boolean(),
-  /** Whether authentication is on in it. Then only root can let the other nodes join. */
+  /** Whether authentication is on in it. Then the other nodes join only with the password that root has in it. */
   hasAuth: v.boolean(),
   /** Whether an alarm is raised in it. A restore keeps the alarm. */
   hasAlarm: v.boolean(),
@@ -234,6 +245,15 @@ export const local = {
   /** Lets other users and containers connect at 127.0.0.1, or shuts them out and closes their connections. Restarts no node. */
   setShared: procedure.input(v.object({ cluster: v.string(), isShared: v.boolean() })).output(done),
   /**
+   * Makes all of Quorate's calls to a cluster as that user, and saves the password in the cluster's folder. AUTH_FAILED when a
+   * member refuses it. While authentication is off, any password is taken.
+   */
+  signIn: procedure
+    .input(v.object({ cluster: v.string(), user: v.pipe(v.string(), v.minLength(1)), password: v.string() }))
+    .output(done),
+  /** The password of the cluster's `user`, for the user's own programs; null without a user. Call it only when the user asks for it. */
+  password: procedure.input(ofCluster).output(v.object({ password: v.nullable(v.string()) })),
+  /**
    * Selects another installed etcd; takes effect at the cluster's next start. Refused while a node has a process, for
    * an older minor version than the one that wrote the data, and for one that is more than one minor version newer.
    * Extra flags that its version does not know are renamed or removed. `version` is the one that the user saw at that path;
@@ -282,7 +302,7 @@ export const local = {
   moveLeader: procedure.input(ofNode).output(done),
   /**
    * Gives a node two other ports, `port` for clients and the next one for the other nodes, and restarts it if it runs. Refused
-   * for a port that is taken, with authentication on, and until the members know the new ports of another node. A learner is
+   * for a port that is taken, for a user who is not root, and until the members know the new ports of another node. A learner is
    * replaced where `forgetsLearners` holds.
    */
   moveNode: procedure.input(v.object({ ...ofNode.entries, port: firstPort })).output(done),

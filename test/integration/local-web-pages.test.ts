@@ -128,7 +128,7 @@ describe.each(etcdFolders())('a cluster of this machine, with etcd $version,', (
     const { chooseListening } = listening;
     const rule = vi
       .spyOn(listening, 'chooseListening')
-      .mockImplementation((node) => chooseListening(node, 'win32'));
+      .mockImplementation((node, security) => chooseListening(node, security, 'win32'));
     onTestFinished(() => rule.mockRestore());
     const tuning = { ...defaultTuning, extraFlags: ['--peer-auto-tls=false'] };
     const id = await startedCluster(clusters, plan(2, { tuning }));

@@ -7,6 +7,7 @@ import type { Disposable } from '../../base/lifecycle';
 import { DisposableStore } from '../../base/lifecycle';
 import type { Log } from '../../base/log';
 import type { NamedMember } from '../../etcd/calls/cluster';
+import type { Credentials } from '../../etcd/client/credentials';
 import { NodeLog } from '../../logs/node-log';
 import { MemberObserver } from '../../members/observer';
 import type { ObservedEndpoint } from '../../members/row';
@@ -15,7 +16,6 @@ import { LoggedLeader } from './logged-leader';
 import { runBegin } from '../node/log-file';
 import { nodeOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
-import { clientUrl } from '../process/plan';
 import type { ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
 import { reasonOf } from '../node/trouble';
@@ -28,6 +28,7 @@ const ELECTION_MS = 50;
 
 export interface ClusterWatchOptions {
   readonly refreshMs: () => number;
+  readonly credentials: Credentials;
   readonly table: ProcessTable;
   readonly log: Log;
   /** Why the relay does not have a node's ports; null when it has them. */
@@ -68,6 +69,7 @@ export class ClusterWatch implements Disposable {
     this.observer = this.#store.add(
       new MemberObserver({
         intervalMs: options.refreshMs,
+        credentials: options.credentials,
         leaderByLog,
         listed: options.listed,
         nodeOf: (member) => nodeOf(member, nodes),
@@ -131,7 +133,7 @@ export class ClusterWatch implements Disposable {
     if (paused.some((node) => !this.#paused.includes(node))) this.observer.expectChange();
     this.#paused = paused;
     const endpoints = this.#nodes.map((node) => ({
-      url: clientUrl(node.record),
+      url: node.clientUrl,
       name: node.name,
       running: node.lives,
     }));
@@ -154,7 +156,7 @@ export class ClusterWatch implements Disposable {
     const rows = new Map(this.observer.state.value.rows.map((row) => [row.endpoint, row]));
     const served: MemberStatus[] = [];
     for (const node of this.#nodes) {
-      const row = rows.get(clientUrl(node.record));
+      const row = rows.get(node.clientUrl);
       const lacksLeader = this.#byLog.lacksLeader(node.name);
       node.observe({ row, lacksLeader, shutOut: this.#options.shutOut(node) });
       if (node.serves && row?.status && row.failure === null) served.push(row.status);

@@ -30,6 +30,7 @@ import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
 import { learnersHad, maxLearners, refuseFewerLearners } from '../record/learners';
 import { checkTuning } from '../record/tuning';
+import { Protection } from '../security/protection';
 import { joinedCluster } from './lost-data';
 import { Runner } from './runner';
 import { stateOf } from './state';
@@ -41,6 +42,7 @@ export class LocalCluster implements Disposable {
   readonly watch: ClusterWatch;
   readonly links: ClusterLinks;
   readonly membership: Membership;
+  readonly protection: Protection;
   readonly recovery = new Recovery({
     nodes: () => this.nodes,
     record: () => this.record,
@@ -97,8 +99,9 @@ export class LocalCluster implements Disposable {
         this.#publish();
       },
     });
-    this.#nodes = record.nodes.map((node) => this.#make(node));
     const { folder, launcher, log } = around;
+    this.protection = new Protection(record, this, around);
+    this.#nodes = record.nodes.map((node) => this.#make(node));
     this.links = new ClusterLinks(
       {
         nodes: this.nodes,
@@ -151,6 +154,7 @@ export class LocalCluster implements Disposable {
     });
     this.watch = new ClusterWatch(this.nodes, {
       ...around,
+      credentials: this.protection.credentials,
       shutOut: (node) => this.links.failureOf(node),
       changed: () => this.#publish(),
       served: (statuses) => this.#served(statuses),
@@ -169,6 +173,10 @@ export class LocalCluster implements Disposable {
       around,
     );
     this.#state = new LiveValue(this.#snapshot());
+    this.protection.user.onChange(() => {
+      this.#publish();
+      void this.watch.observer.refresh();
+    });
   }
 
   get nodes(): readonly LocalNode[] {
@@ -309,7 +317,7 @@ export class LocalCluster implements Disposable {
   async setTuning(tuning: ClusterRecord['tuning']): Promise<void> {
     this.#busy.refuseAny();
     if (this.nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: this.name });
-    checkTuning(tuning, this.nodes.length);
+    checkTuning(tuning, this.nodes.length, this.#record.security);
     refuseFewerLearners(this.#record, { ...this.#record, tuning });
     await this.change({ tuning });
     for (const node of this.nodes) node.forgetTrouble('flag-unknown', 'memory-refused');
@@ -389,7 +397,7 @@ export class LocalCluster implements Disposable {
       recordChanged: () => void this.#saver.keepSaved(),
       ended: () => this.#nodeEnded(),
     };
-    return new LocalNode(record, { clusterFolder, electionMs, table, events });
+    return new LocalNode(record, { clusterFolder, electionMs, table, events }, this.protection);
   }
 
   async #insert(record: NodeRecord): Promise<LocalNode> {
@@ -415,6 +423,7 @@ export class LocalCluster implements Disposable {
   }
 
   #served(statuses: readonly MemberStatus[]): void {
+    this.protection.look();
     if (statuses.length > 0) this.membership.look();
     if (!this.#etcd.served(statuses)) return;
     this.#publish();
@@ -449,6 +458,8 @@ export class LocalCluster implements Disposable {
       folder: this.#around.folder,
       isFolderGone: !this.disposed && isGone(this.#around.folder),
       written: this.#etcd.written,
+      tls: this.protection.tls,
+      user: this.protection.user.value?.name ?? null,
       nodes: this.nodes.map((node) => node.snapshot(isBusy(node), this.recovery.isUnfinished)),
       busy: this.#busy.cluster,
       runningSince: this.watch.runningSince.toISOString(),

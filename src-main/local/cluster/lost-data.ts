@@ -1,12 +1,11 @@
 import { memberList } from '../../etcd/calls/cluster';
 import type { NamedMember } from '../../etcd/calls/cluster';
-import { EtcdChannel } from '../../etcd/client/channel';
 import { hexId } from '../../etcd/ids';
 import { Failure, isFailure } from '../../base/failure';
 import { runs } from '../node/until-serving';
 import { isNew, missingOf, refuseWithoutData } from '../node/without-data';
 import type { LocalNode } from '../node/node';
-import { clientUrl, peerUrl } from '../process/plan';
+import { peerUrl } from '../process/plan';
 
 /** How long a member may take to list the members. Milliseconds. */
 const LIST_MS = 2000;
@@ -36,7 +35,7 @@ export async function joinedCluster(node: LocalNode, all: readonly LocalNode[]):
 
 /** A member that does not answer lists nobody. */
 async function listOf(node: LocalNode): Promise<readonly NamedMember[]> {
-  const channel = new EtcdChannel(clientUrl(node.record), { deadlineMs: LIST_MS });
+  const channel = node.openChannel({ deadlineMs: LIST_MS });
   try {
     return await memberList(channel);
   } catch (error) {

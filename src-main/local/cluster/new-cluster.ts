@@ -18,6 +18,7 @@ export async function newCluster(
   reserved: ReadonlyMap<number, string>,
 ): Promise<ClusterRecord> {
   const first = await choosePorts(input, reserved);
+  const { security = 'none' } = input;
   return {
     id: randomBytes(4).toString('hex'),
     name: input.name,
@@ -25,6 +26,8 @@ export async function newCluster(
     etcd,
     tuning: input.tuning,
     keepRunning: false,
+    security,
+    ...(security === 'password' && { awaitsAuth: true }),
     nodes: Array.from({ length: input.size }, (_, index) => ({
       name: nodeName(index),
       clientPort: first + 2 * index,

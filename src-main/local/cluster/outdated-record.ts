@@ -37,11 +37,11 @@ export function refusalOfOutdated(
 }
 
 /** Whether the record has the node of this process, at the ports that the process uses. */
-function isRecorded({ entry: { command }, identity }: OwnProcess, { nodes }: ClusterRecord): boolean {
+function isRecorded({ entry: { command }, identity }: OwnProcess, { nodes, security }: ClusterRecord): boolean {
   const node = nodes.find(({ name }) => name === identity.name);
   return (
     node !== undefined &&
-    hasArgument(command, `--advertise-client-urls=${clientUrl(node)}`) &&
+    hasArgument(command, `--advertise-client-urls=${clientUrl(node, security)}`) &&
     hasArgument(command, `--initial-advertise-peer-urls=${peerUrl(node)}`)
   );
 }

@@ -64,6 +64,7 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
     nodes.map(async (node) => {
       try {
         await checkNode(node, options);
+        await node.protection.prepare(node.clientUrl);
         noteUntoldMove(node);
         if (node.record.joins && isNew(node)) {
           // If the app ends once the members list it, only the record can say that it is to get a vote.
@@ -145,13 +146,13 @@ function launchOf(
   start: Pick<NodeStart, 'listening' | 'joins' | 'alone'>,
 ) {
   const { path, executable, version } = record.etcd;
-  const { dataFolder } = node;
+  const { dataFolder, protection } = node;
   const snapshots = needsSnapshot(minorIn(databaseOf(dataFolder)) ?? record.dataVersion ?? null, version);
   return {
     identity: { name: node.name, dataFolder, path, executable, runs: null },
     version,
     listening: start.listening,
-    arguments: nodeArguments(record, node.record, { dataFolder, snapshots, ...start }),
+    arguments: nodeArguments(record, node.record, { dataFolder, snapshots, tlsFlags: protection.flags, ...start }),
     environment: nodeEnvironment(process.env, version),
   };
 }

@@ -5,7 +5,7 @@ import type { ClusterRecord } from '../record/record';
 /** What is known of a cluster besides its record. `written`: see `writtenBy`. */
 interface Known extends Pick<
   Cluster,
-  'folder' | 'isFolderGone' | 'nodes' | 'busy' | 'runningSince' | 'recoveryUndone'
+  'folder' | 'isFolderGone' | 'nodes' | 'busy' | 'runningSince' | 'recoveryUndone' | 'tls' | 'user'
 > {
   readonly written: string | null;
 }
@@ -28,6 +28,8 @@ export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cl
     tuning,
     keepRunning,
     isShared: record.isShared ?? false,
+    security: record.security,
+    awaitsAuth: record.awaitsAuth,
     faults: record.faults ?? [],
     leftByDrill: drill?.isOver ? drill.title : undefined,
     ...known,

@@ -48,7 +48,7 @@ export class ClusterLinks implements Disposable {
   async open(node: LocalNode): Promise<Listening> {
     // If the folder is gone or closed, this says so better than the relay's exit code.
     makeNodeFolder(node.folder);
-    const listening = await chooseListening(node.record);
+    const listening = await chooseListening(node.record, node.protection.security);
     this.#starting.set(node, listening);
     await this.#relay.update();
     const detail = this.#relay.problem;

@@ -1,6 +1,6 @@
 import { withoutRemoved } from '@shared/contract/nodes';
 import type { NamedMember } from '../../etcd/calls/cluster';
-import { clientUrl, peerUrl } from '../process/plan';
+import { peerUrl, portIn } from '../process/plan';
 import type { LocalNode } from './node';
 
 /** The members may not know a node's new peer port yet. Its name alone proves nothing: a member that was added by hand can have the same. */
@@ -14,9 +14,8 @@ export function memberOf(
   if (known || record.joins) return known;
   // After `etcdctl member update`, only the client port tells. A node that moved may still be listed with its old one.
   const ports = [record.clientPort, ...(record.movedFrom === undefined ? [] : [record.movedFrom - 1])];
-  const urls = ports.map((clientPort) => clientUrl({ ...record, clientPort }));
   return members.find(
-    ({ name, clientUrls }) => name === record.name && clientUrls.some((url) => urls.includes(url)),
+    ({ name, clientUrls }) => name === record.name && clientUrls.some((url) => ports.includes(portIn(url) ?? 0)),
   );
 }
 

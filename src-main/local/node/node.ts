@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { type ClusterNode, isServing, type NodeState } from '@shared/contract/nodes';
 import { Failure } from '../../base/failure';
+import { EtcdChannel, type EtcdChannelOptions } from '../../etcd/client/channel';
 import { makeNodeFolder } from '../data/folders';
 import { pause } from '../../base/live';
 import { DataPresence, isDeleted } from './data-presence';
@@ -8,6 +9,7 @@ import { type Health, nextHealth, type Seen } from './health';
 import type { OpenLog } from './log-file';
 import { closeLog, openLog } from './log-file';
 import { fateOf, type Intent, saysRemoved, troubleOfEnd } from './node-fate';
+import { type NodeProtection, UNPROTECTED } from './node-protection';
 import { NodeNotes } from './node-notes';
 import { endProcess } from '../process/end-process';
 import type { ProcessEnd } from '../process/node-process';
@@ -50,6 +52,7 @@ export class LocalNode {
   readonly dataFolder: string;
   readonly logFile: string;
   readonly notes: NodeNotes;
+  readonly protection: NodeProtection;
   readonly #table: ProcessTable;
   readonly #events: NodeEvents;
   readonly #electionMs: () => number;
@@ -65,7 +68,9 @@ export class LocalNode {
   constructor(
     record: NodeRecord,
     of: { clusterFolder: string; electionMs: () => number; table: ProcessTable; events: NodeEvents },
+    protection = UNPROTECTED,
   ) {
+    this.protection = protection;
     this.name = record.name;
     this.folder = join(of.clusterFolder, record.name);
     this.dataFolder = join(this.folder, 'data');
@@ -80,6 +85,22 @@ export class LocalNode {
   /** The record as saved to disk. */
   get record(): NodeRecord {
     return this.notes.record;
+  }
+
+  get clientUrl(): string {
+    return clientUrl(this.record, this.protection.security);
+  }
+
+  /** Whether calls to it have a user, by password or by certificate. */
+  get hasUser(): boolean {
+    const { tokens, security } = this.protection.credentials;
+    return (tokens.user ?? security.certificateUser) !== null;
+  }
+
+  /** A channel to its member, with the cluster's certificates and user. The caller disposes of it. */
+  openChannel(options: Pick<EtcdChannelOptions, 'deadlineMs'> = {}): EtcdChannel {
+    const { tokens, security } = this.protection.credentials;
+    return new EtcdChannel(this.clientUrl, { ...options, tokens, security });
   }
 
   /** Whether it has a process, paused or not. */
@@ -134,7 +155,7 @@ export class LocalNode {
       name: this.name,
       clientPort,
       peerPort,
-      clientUrl: clientUrl(this.record),
+      clientUrl: this.clientUrl,
       folder: this.folder,
       logFile: this.logFile,
       state: isDataGone ? { ...state, isDataGone } : state,

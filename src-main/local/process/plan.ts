@@ -1,4 +1,5 @@
 import type { ClusterTuning } from '@shared/contract/local';
+import { type ClusterSecurity, hasTls } from '@shared/contract/local-security';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 import { flagName } from '../record/tuning';
 import { CERTIFICATE_FLAG } from './peer-tls';
@@ -26,8 +27,8 @@ export function nodeName(index: number): string {
 }
 
 /** The address where a node serves clients. */
-export function clientUrl(node: NodeRecord): string {
-  return `http://127.0.0.1:${node.clientPort}`;
+export function clientUrl(node: NodeRecord, security: ClusterSecurity = 'none'): string {
+  return `${hasTls(security) ? 'https' : 'http'}://127.0.0.1:${node.clientPort}`;
 }
 
 /** The address where the other nodes reach a node. */
@@ -65,20 +66,23 @@ export interface NodeStart {
   readonly alone: boolean;
   /** Whether it takes Raft snapshots throughout this run. One would do, but etcd has no call for that. */
   readonly snapshots: boolean;
+  /** The flags that name its certificates; none when omitted. */
+  readonly tlsFlags?: readonly string[];
 }
 
 /** The arguments of a node's process. The extra flags come last, so that none takes an argument of ours as its value. */
 export function nodeArguments(
   cluster: ClusterRecord,
   node: NodeRecord,
-  { dataFolder, listening, joins, alone, snapshots }: NodeStart,
+  { dataFolder, listening, joins, alone, snapshots, tlsFlags = [] }: NodeStart,
 ): string[] {
   const { tuning } = cluster;
   const snapshotCount = snapshots ? 1 : tuning.snapshotCount;
   return [
     ...identityArguments(node.name, dataFolder),
     `--listen-client-urls=${listening.client}`,
-    `--advertise-client-urls=${clientUrl(node)}`,
+    `--advertise-client-urls=${clientUrl(node, cluster.security)}`,
+    ...tlsFlags,
     `--listen-peer-urls=${listening.peer}`,
     ...(hasPeerTls(listening) ? ['--peer-auto-tls'] : []),
     `--initial-advertise-peer-urls=${peerUrl(node)}`,

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { lastingFault } from '@shared/contract/links';
 import { clusterTuning, MAX_NAME_LENGTH, MAX_NODES } from '@shared/contract/local';
+import { clusterSecurity } from '@shared/contract/local-security';
 import { exit, trouble } from '@shared/contract/nodes';
 import { isVersion, isVersionOrMinor } from '@shared/etcd/versions';
 import { FileFormat } from '../../base/files/file-format';
@@ -169,18 +170,25 @@ const recordV1 = v.object({
   nodes: nodeRecords,
 });
 
-const clusterRecord = v.object({
+const recordV2 = v.object({
   ...recordV1.entries,
   /** Whether other users of the machine may connect. */
   isShared: v.optional(v.boolean()),
   /** The faults on its links, the oldest first. The relay keeps them up while no engine runs. */
   faults: v.optional(v.array(lastingFault)),
 });
+
+const clusterRecord = v.object({
+  ...recordV2.entries,
+  security: clusterSecurity,
+  /** Set until authentication is on, in a cluster with a password that is new or was restored. */
+  awaitsAuth: v.optional(v.literal(true)),
+});
 /** The saved state of a cluster: `cluster.json` in its folder. */
 export type ClusterRecord = v.InferOutput<typeof clusterRecord>;
 
 /**
  * `cluster.json`. To change it, see `FileFormat`. Format 1 also noted where each node listened, which is now read from its
- * process. Its clusters are not shared and have no faults.
+ * process. Its clusters are not shared and have no faults. Those of format 2 have no security.
  */
-export const recordFormat = FileFormat.first(recordV1).next(clusterRecord, (old) => old);
+export const recordFormat = FileFormat.first(recordV1).next(recordV2, (old) => old).next(clusterRecord, (old) => ({ ...old, security: 'none' as const }));

@@ -1,4 +1,5 @@
 import type { ClusterTuning } from '@shared/contract/local';
+import { type ClusterSecurity, hasTls } from '@shared/contract/local-security';
 import { Failure } from '../../base/failure';
 
 /** Flags that the app sets, or that would break its control of a node: data elsewhere, a log it cannot read, members gone. */
@@ -33,6 +34,9 @@ const OWN_FLAGS: ReadonlySet<string> = new Set([
   'version',
 ]);
 
+/** The same for a cluster with TLS. */
+const TLS_FLAG = /^--?(cert-file|key-file|trusted-ca-file|client-cert-auth|auto-tls)(=|$)/;
+
 /** etcd's own rule: `5 * heartbeat > election` is an error (embed/config.go, Validate). */
 const HEARTBEATS_IN_ELECTION = 5;
 
@@ -40,7 +44,7 @@ const HEARTBEATS_IN_ELECTION = 5;
  * Refuses settings that etcd would refuse, and flags that the app owns or that a cluster of `size` cannot have. Throws ELECTION_TIMEOUT_TOO_SHORT,
  * FLAG_REFUSED, or BAD_INPUT for a retention that does not fit its mode.
  */
-export function checkTuning(tuning: ClusterTuning, size = 1): void {
+export function checkTuning(tuning: ClusterTuning, size = 1, security: ClusterSecurity = 'none'): void {
   const refusal = tuningRefusal(tuning);
   if (refusal) throw refusal.failure;
   refuseOwnFlags(tuning);
@@ -48,6 +52,7 @@ export function checkTuning(tuning: ClusterTuning, size = 1): void {
   for (const flag of tuning.extraFlags) {
     if (/^--?log-level=(warn|error|d?panic|fatal)$/i.test(flag))
       throw new Failure('FLAG_REFUSED', { flag, reason: 'hides-raft' });
+    if (hasTls(security) && TLS_FLAG.test(flag)) throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });
     // etcd rotates only a file that it opens itself, and refuses to start without one.
     if (/^--?enable-log-rotation(=(1|t|true))?$/i.test(flag))
       throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });

@@ -2,10 +2,8 @@ import { quorumOf } from '@shared/etcd/quorum';
 import { alarms } from '../../etcd/calls/maintenance';
 import { asFailure } from '../../etcd/failures';
 import { KV } from '../../etcd/gen/kv_pb';
-import { EtcdChannel } from '../../etcd/client/channel';
 import { votingNodes } from '../node/member-of';
 import type { LocalNode } from '../node/node';
-import { clientUrl } from '../process/plan';
 
 /** For each call. Milliseconds. */
 const DEADLINE_MS = 1000;
@@ -21,16 +19,16 @@ export async function hasQuorum(nodes: readonly LocalNode[]): Promise<boolean> {
   return (await Promise.all(serving.map(reachesQuorum))).includes(true);
 }
 
-async function reachesQuorum({ record }: LocalNode): Promise<boolean> {
-  const channel = new EtcdChannel(clientUrl(record), { deadlineMs: DEADLINE_MS });
+async function reachesQuorum(node: LocalNode): Promise<boolean> {
+  const channel = node.openChannel({ deadlineMs: DEADLINE_MS });
   try {
-    // With authentication on, only the read is proof, because etcd asks the quorum before it checks the user.
+    // For a user who may not read, only the read is proof, because etcd asks the quorum before it checks the user.
     await channel.unary(KV.method.range, { key: Uint8Array.of(0), countOnly: true });
     // A read needs only heartbeats, which a member with another history answers too.
     await alarms(channel);
     return true;
   } catch (error) {
-    return asFailure(error).code === 'AUTH_REQUIRED';
+    return ['AUTH_REQUIRED', 'PERMISSION_DENIED'].includes(asFailure(error).code);
   } finally {
     channel.dispose();
   }

@@ -32,7 +32,7 @@ export interface RecoveryContext {
   readonly nodes: () => readonly LocalNode[];
   readonly record: () => ClusterRecord;
   /** Saves these fields of the record. */
-  readonly note: (change: Pick<ClusterRecord, 'aside' | 'raisedTo' | 'recoveryUndone'>) => Promise<void>;
+  readonly note: (change: Pick<ClusterRecord, 'aside' | 'awaitsAuth' | 'raisedTo' | 'recoveryUndone'>) => Promise<void>;
   /** What a node was when it answered last. */
   readonly roleOf: (node: LocalNode) => 'voter' | 'learner';
   /** Keeps other actions off the cluster. The signal aborts when the user wants to stop it. */
@@ -126,7 +126,7 @@ export class Recovery {
    * the new data is ready. In all these cases nothing has changed.
    */
   async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
-    const { during, nodes, roleOf } = this.#cluster;
+    const { during, nodes, note, record, roleOf } = this.#cluster;
     const voters = nodes().filter((node) => roleOf(node) === 'voter');
     // A node that is down may not be able to start.
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
@@ -145,7 +145,11 @@ export class Recovery {
       });
       try {
         await this.#cluster.refuseUnstartable(first);
-        await this.#begin(first, signal, () => move(made, first.dataFolder));
+        await this.#begin(first, signal, async () => {
+          await move(made, first.dataFolder);
+          // The snapshot may have authentication off.
+          if (record().security === 'password') await note({ awaitsAuth: true });
+        });
       } catch (error) {
         // The snapshot was damaged, not the node's old data.
         if (isFailure(error) && error.code === 'RECOVERY_UNDONE') first.forgetTrouble('data-corrupt');
@@ -256,7 +260,7 @@ export class Recovery {
       await served(first);
       // All of it is saved at once: a node that is not to join could begin a cluster of its own.
       first.notes.joinAs(null);
-      // With authentication on, it never says so itself.
+      // It never says so itself if it refuses our user.
       first.notes.noteLearner(false);
       for (const [index, node] of others.entries()) node.notes.joinAnew(roles[index]);
       await note({ aside: undefined });

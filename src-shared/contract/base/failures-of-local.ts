@@ -39,7 +39,7 @@ export const localFailures = {
   NODE_STILL_MOVING: v.object({ node: v.string() }),
   /** Another node of the cluster had that peer port before. */
   PEER_PORT_USED_BEFORE: v.object({ port: v.number(), node: v.string() }),
-  /** The cluster has authentication on, where only root may change its members; for its own clusters the app has no user. */
+  /** The cluster has authentication on, where only root may change its members, and Quorate is not signed in as root. */
   MEMBERS_NEED_USER: v.object({ endpoint: v.string() }),
   /** The cluster has a quorum, so a recovery could only lose writes. */
   RECOVERY_NOT_NEEDED: v.object({}),
