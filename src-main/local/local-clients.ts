@@ -1,31 +1,32 @@
 import type { ConnectionSpec } from '@shared/contract/connections';
-import { type Cluster, strandedNodes } from '@shared/contract/local';
+import { type Cluster, type ClustersState, strandedNodes } from '@shared/contract/local';
 import { Failure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
+import type { Live } from '../base/live';
 import type { Log } from '../base/log';
 import { EtcdClient } from '../etcd/client/client';
 import { openCredentials } from '../etcd/client/credentials';
 import { isLeaderLost } from '../members/leader';
-import type { LocalClusters } from './local-clusters';
+import type { MemberObserver } from '../members/observer';
 import { runningUrls } from './running-urls';
-
-type Clusters = Pick<LocalClusters, 'state' | 'observer' | 'protection'>;
 
 /**
  * An etcd client for each local cluster in use, with its nodes that run as endpoints (see `runningUrls`). It is disposed
  * of with its cluster.
  */
 export class LocalClients implements Disposable {
-  readonly #clusters: Clusters;
+  readonly #state: Live<ClustersState>;
+  readonly #observerOf: (cluster: string) => MemberObserver;
   readonly #log: Log;
   readonly #clients = new Map<string, EtcdClient>();
   readonly #store = new DisposableStore();
 
   /** What the observer of a cluster knows of it, its client knows as well. */
-  constructor(clusters: Clusters, log: Log) {
-    this.#clusters = clusters;
+  constructor(state: Live<ClustersState>, observerOf: (cluster: string) => MemberObserver, log: Log) {
+    this.#state = state;
+    this.#observerOf = observerOf;
     this.#log = log;
-    this.#store.add(clusters.state.onChange(() => this.#follow()));
+    this.#store.add(state.onChange(() => this.#follow()));
   }
 
   /** NOT_FOUND when the cluster does not exist. */
@@ -34,11 +35,8 @@ export class LocalClients implements Disposable {
     if (!endpoints) throw new Failure('NOT_FOUND', { what: 'cluster', name: cluster });
     const known = this.#clients.get(cluster);
     if (known) return known;
-    const { lineage, state } = this.#clusters.observer(cluster);
-    const { credentials: own, tls, user } = this.#clusters.protection(cluster);
-    // Without TLS, the default finds out what else answers at a node's port.
-    const security = tls ? own.security : undefined;
-    const credentials = { ...openCredentials({ user: null, tls: null, security, lineage }), tokens: own.tokens };
+    const { lineage, state } = this.#observerOf(cluster);
+    const credentials = openCredentials({ user: null, tls: null, lineage });
     const leaderLost = () => isLeaderLost(state.value);
     const cutOff = () => {
       const found = this.#find(cluster);
@@ -47,8 +45,6 @@ export class LocalClients implements Disposable {
     const client = this.#store.add(
       new EtcdClient({ endpoints, credentials, leaderLost, cutOff, log: this.#log }),
     );
-    // The listener lives as long as the cluster.
-    user.onChange(() => client.reconnect({ credentials }));
     this.#clients.set(cluster, client);
     return client;
   }
@@ -57,8 +53,7 @@ export class LocalClients implements Disposable {
   spec(cluster: string): ConnectionSpec {
     const found = this.#find(cluster);
     if (!found) throw new Failure('NOT_FOUND', { what: 'cluster', name: cluster });
-    const { tls, user } = this.#clusters.protection(cluster);
-    return { endpoints: found.nodes.map(({ clientUrl }) => clientUrl), user: user.value, tls };
+    return { endpoints: found.nodes.map(({ clientUrl }) => clientUrl), user: null, tls: null };
   }
 
   dispose(): Promise<void> {
@@ -79,7 +74,7 @@ export class LocalClients implements Disposable {
   }
 
   #find(cluster: string): Cluster | undefined {
-    return this.#clusters.state.value.clusters.find(({ id }) => id === cluster);
+    return this.#state.value.clusters.find(({ id }) => id === cluster);
   }
 
   #endpointsOf(cluster: string): readonly string[] | null {

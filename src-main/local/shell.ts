@@ -1,11 +1,15 @@
+import { isDeepStrictEqual } from 'node:util';
 import { colourNumber } from '@shared/connection-colour';
 import type { Cluster, ClustersState } from '@shared/contract/local';
 import type { EtcdctlNote } from '@shared/contract/terminal';
+import { identityVariables } from '@shared/etcd/variables';
 import { Failure } from '../base/failure';
-import { derived, type Live } from '../base/live';
+import { type Disposable, DisposableStore } from '../base/lifecycle';
+import { derived, type Live, LiveValue } from '../base/live';
 import type { ConnectionShell } from '../connections/remote-shell';
 import type { TerminalsOptions } from '../terminal/terminals';
 import { runningUrls } from './running-urls';
+import type { User } from './security/user-file';
 
 /** A socket that does not exist, which etcdctl names in its error. Without any endpoint it would ask 127.0.0.1:2379. */
 const NOBODY = 'unix:///no-node-runs';
@@ -17,6 +21,7 @@ const NOBODY = 'unix:///no-node-runs';
 export function localShells(
   clusters: Live<ClustersState>,
   toolchain: { resolve(path: string): Promise<{ readonly etcdctl: string | null }> },
+  userOf: (cluster: string) => Live<User | null> = () => new LiveValue(null),
 ): TerminalsOptions['shellFor'] {
   return async (connection, member) => {
     if (connection.kind !== 'local')
@@ -25,14 +30,32 @@ export function localShells(
     if (!cluster) throw new Failure('NOT_FOUND', { what: 'cluster', name: connection.cluster });
     // A shell is useful even without etcdctl.
     const found = await toolchain.resolve(cluster.etcdPath).catch(() => null);
-    const shell = localShell(cluster, member, found?.etcdctl ?? null);
+    const user = userOf(cluster.id);
+    const atStart = user.value;
+    const shell = localShell(cluster, member, found?.etcdctl ?? null, atStart);
     const live = derived(clusters, (state) => state.clusters.find(({ id }) => id === cluster.id));
+    const notes = () => {
+      const now = live.value ?? cluster;
+      if (user.value === null || isDeepStrictEqual(user.value, atStart)) return changesOf(cluster, now);
+      // A running shell cannot get another user.
+      return [{ kind: 'outdated', name: cluster.name, endpoints: runningUrls(askedOf(now, member)) } as const];
+    };
     return {
       ...shell,
       endpoints: derived(live, (now) => endpointsOf(now ? askedOf(now, member) : [])),
-      liveNotes: derived(live, (now) => changesOf(cluster, now ?? cluster)),
+      liveNotes: {
+get value() { return notes(); },
+onChange: (listener) => onEither(clusters, user, listener),
+},
     };
   };
+}
+
+function onEither(one: Live<unknown>, other: Live<unknown>, listener: () => void): Disposable {
+  const store = new DisposableStore();
+  store.add(one.onChange(listener));
+  store.add(other.onChange(listener));
+  return store;
 }
 
 function changesOf(before: Cluster, now: Cluster): EtcdctlNote[] {
@@ -47,7 +70,7 @@ function changesOf(before: Cluster, now: Cluster): EtcdctlNote[] {
  * ones know just one API, and print a warning when they see the variable. Leaves out the nodes whose port another
  * program has, as long as there are others: that program may be another etcd, and take what is written.
  */
-export function localShell(cluster: Cluster, member: string | null, etcdctl: string | null): ConnectionShell {
+export function localShell(cluster: Cluster, member: string | null, etcdctl: string | null, user: User | null = null): ConnectionShell {
   const asked = askedOf(cluster, member);
   if (asked.length === 0) throw new Failure('NOT_FOUND', { what: 'node', name: member ?? '' });
   const nodes = withoutTaken(asked);
@@ -60,6 +83,7 @@ export function localShell(cluster: Cluster, member: string | null, etcdctl: str
       ETCDCTL_ENDPOINTS: withoutLearners(nodes)
         .map(({ clientUrl }) => clientUrl)
         .join(','),
+      ...identityVariables({ tls: cluster.tls, user }),
     },
     etcdctl,
     notes: [

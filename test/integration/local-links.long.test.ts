@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { silentLog } from '../../src-main/base/log';
 import { put } from '../../src-main/etcd/calls/kv';
-import { LocalClients } from '../../src-main/local/local-clients';
+import { ClusterClients } from '../../src-main/local/cluster-clients';
 import { etcdFolders } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import {
@@ -35,7 +35,7 @@ describe('the links of a local cluster', () => {
 
   it('do not lose a write to a follower whose messages are cut in one direction', async () => {
     const { clusters, id, first } = await cluster(3);
-    const clients = new LocalClients(clusters.state, (each) => clusters.observer(each), silentLog);
+    const clients = new ClusterClients(clusters, silentLog);
     onTestFinished(() => clients.dispose());
     const client = clients.client(id);
     const used = await client.pick();

@@ -7,7 +7,7 @@ import { defaultTuning } from '../../src-shared/contract/local';
 import { silentLog } from '../../src-main/base/log';
 import { getKey, put } from '../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../src-main/etcd/client/client';
-import { LocalClients } from '../../src-main/local/local-clients';
+import { ClusterClients } from '../../src-main/local/cluster-clients';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { etcdFolders, startCluster } from '../support/etcd/etcd';
 import {
@@ -142,7 +142,7 @@ describe.each(etcdFolders())('what goes wrong with a node of etcd $version is sa
   it('when its port was taken by another etcd, which gets nothing that is meant for the cluster', async () => {
     const other = await startCluster({ folder: etcd.folder, size: 1 });
     const id = await startedCluster(clusters, plan(3));
-    const clients = new LocalClients(clusters.state, (cluster) => clusters.observer(cluster), silentLog);
+    const clients = new ClusterClients(clusters, silentLog);
     const client = clients.client(id);
     const write = () => put(client, { key: Uint8Array.of(1), value: Uint8Array.of(2) });
     await write();

@@ -27,6 +27,7 @@ function record(id: string): ClusterRecord {
     etcd: { path: '/opt/etcd', version: '3.6.14', executable: '/opt/etcd' },
     tuning: defaultTuning,
     keepRunning: false,
+security: 'none',
     nodes: [{ name: 'n1', clientPort: 2379, peerPort: 2380, fate: { kind: 'running' }, logOffset: 7 }],
   };
 }
