@@ -38,7 +38,10 @@ export class ClusterClients implements Disposable {
     const { credentials: own, tls, user } = this.#clusters.protection(cluster);
     // Without TLS, the default finds out what else answers at a node's port.
     const security = tls ? own.security : undefined;
-    const credentials = { ...openCredentials({ user: null, tls: null, security, lineage }), tokens: own.tokens };
+    const credentials = {
+      ...openCredentials({ user: null, tls: null, security, lineage }),
+      tokens: own.tokens,
+    };
     const leaderLost = () => isLeaderLost(state.value);
     const cutOff = () => {
       const found = this.#find(cluster);

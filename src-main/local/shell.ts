@@ -38,15 +38,19 @@ export function localShells(
       const now = live.value ?? cluster;
       if (user.value === null || isDeepStrictEqual(user.value, atStart)) return changesOf(cluster, now);
       // A running shell cannot get another user.
-      return [{ kind: 'outdated', name: cluster.name, endpoints: runningUrls(askedOf(now, member)) } as const];
+      return [
+        { kind: 'outdated', name: cluster.name, endpoints: runningUrls(askedOf(now, member)) } as const,
+      ];
     };
     return {
       ...shell,
       endpoints: derived(live, (now) => endpointsOf(now ? askedOf(now, member) : [])),
       liveNotes: {
-get value() { return notes(); },
-onChange: (listener) => onEither(clusters, user, listener),
-},
+        get value() {
+          return notes();
+        },
+        onChange: (listener) => onEither(clusters, user, listener),
+      },
     };
   };
 }
@@ -70,7 +74,12 @@ function changesOf(before: Cluster, now: Cluster): EtcdctlNote[] {
  * ones know just one API, and print a warning when they see the variable. Leaves out the nodes whose port another
  * program has, as long as there are others: that program may be another etcd, and take what is written.
  */
-export function localShell(cluster: Cluster, member: string | null, etcdctl: string | null, user: User | null = null): ConnectionShell {
+export function localShell(
+  cluster: Cluster,
+  member: string | null,
+  etcdctl: string | null,
+  user: User | null = null,
+): ConnectionShell {
   const asked = askedOf(cluster, member);
   if (asked.length === 0) throw new Failure('NOT_FOUND', { what: 'node', name: member ?? '' });
   const nodes = withoutTaken(asked);

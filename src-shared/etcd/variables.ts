@@ -1,7 +1,10 @@
 import type { ConnectionSpec } from '../contract/connections';
 
 /** The variables that give etcdctl these certificates and this user. It asks for a password that is null. */
-export function identityVariables({ tls, user }: Pick<ConnectionSpec<string | null>, 'tls' | 'user'>): Record<string, string> {
+export function identityVariables({
+  tls,
+  user,
+}: Pick<ConnectionSpec<string | null>, 'tls' | 'user'>): Record<string, string> {
   return {
     // Otherwise etcdctl takes a missing CA as "no TLS".
     ...(tls && { ETCDCTL_INSECURE_TRANSPORT: 'false' }),

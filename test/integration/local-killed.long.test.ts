@@ -36,7 +36,7 @@ async function place(): Promise<void> {
     etcd: { path: fixture.binary, version: fixture.etcd.version, executable: fixture.binary },
     tuning: defaultTuning,
     keepRunning: false,
-security: 'none',
+    security: 'none',
     nodes: NAMES.map((name, index) => ({
       name,
       clientPort: 2379 + 2 * index,

@@ -16,7 +16,7 @@ const record = (version: string, part: Partial<ClusterRecord> = {}): ClusterReco
   etcd: etcd(version),
   tuning: defaultTuning,
   keepRunning: false,
-security: 'none',
+  security: 'none',
   nodes: [],
   ...part,
 });

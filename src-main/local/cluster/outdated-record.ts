@@ -37,7 +37,10 @@ export function refusalOfOutdated(
 }
 
 /** Whether the record has the node of this process, at the ports that the process uses. */
-function isRecorded({ entry: { command }, identity }: OwnProcess, { nodes, security }: ClusterRecord): boolean {
+function isRecorded(
+  { entry: { command }, identity }: OwnProcess,
+  { nodes, security }: ClusterRecord,
+): boolean {
   const node = nodes.find(({ name }) => name === identity.name);
   return (
     node !== undefined &&

@@ -54,7 +54,7 @@ function start(nodes: readonly LocalNode[], save = () => Promise.resolve()): Pro
       etcd,
       tuning: defaultTuning,
       keepRunning: false,
-security: 'none',
+      security: 'none',
       nodes: nodes.map(({ record }) => record),
     }),
     save,

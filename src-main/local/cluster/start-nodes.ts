@@ -152,7 +152,12 @@ function launchOf(
     identity: { name: node.name, dataFolder, path, executable, runs: null },
     version,
     listening: start.listening,
-    arguments: nodeArguments(record, node.record, { dataFolder, snapshots, tlsFlags: protection.flags, ...start }),
+    arguments: nodeArguments(record, node.record, {
+      dataFolder,
+      snapshots,
+      tlsFlags: protection.flags,
+      ...start,
+    }),
     environment: nodeEnvironment(process.env, version),
   };
 }

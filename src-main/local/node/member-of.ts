@@ -15,7 +15,8 @@ export function memberOf(
   // After `etcdctl member update`, only the client port tells. A node that moved may still be listed with its old one.
   const ports = [record.clientPort, ...(record.movedFrom === undefined ? [] : [record.movedFrom - 1])];
   return members.find(
-    ({ name, clientUrls }) => name === record.name && clientUrls.some((url) => ports.includes(portIn(url) ?? 0)),
+    ({ name, clientUrls }) =>
+      name === record.name && clientUrls.some((url) => ports.includes(portIn(url) ?? 0)),
   );
 }
 

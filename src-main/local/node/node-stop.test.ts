@@ -63,7 +63,7 @@ function clusterWith(
       etcd: { path: process.execPath, version: '3.6.14', executable: process.execPath },
       tuning: defaultTuning,
       keepRunning: false,
-security: 'none',
+      security: 'none',
       nodes: [{ name: 'n1', clientPort: 1, peerPort: 2, fate, logOffset: 0, ...more }],
     },
     {

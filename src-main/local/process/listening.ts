@@ -18,7 +18,11 @@ const FAR = 10_000;
  * Where a node is to listen: at sockets in its folder, which only the user can open. Node cannot connect to those on
  * Windows, so there it holds its client port itself, and listens for the others at a free port with TLS. Throws NO_FREE_PORTS.
  */
-export async function chooseListening(node: NodeRecord, security: ClusterSecurity, platform = process.platform): Promise<Listening> {
+export async function chooseListening(
+  node: NodeRecord,
+  security: ClusterSecurity,
+  platform = process.platform,
+): Promise<Listening> {
   if (platform !== 'win32') return hasTls(security) ? AT_TLS_SOCKET : AT_SOCKETS;
   const near = node.peerPort < 2 * FAR ? node.peerPort + FAR : node.peerPort - FAR;
   const port = await findPortsNear(near, { count: 1, reserved: new Map() });

@@ -19,7 +19,7 @@ function record(tuning: Partial<ClusterTuning> = {}): ClusterRecord {
     etcd: { path: '/opt/etcd', version: '3.6.14', executable: '/opt/etcd' },
     tuning: { ...defaultTuning, ...tuning },
     keepRunning: false,
-security: 'none',
+    security: 'none',
     nodes: [node('n1', 2379), node('n2', 2381)],
   };
 }

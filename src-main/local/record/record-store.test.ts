@@ -27,7 +27,7 @@ function record(id: string): ClusterRecord {
     etcd: { path: '/opt/etcd', version: '3.6.14', executable: '/opt/etcd' },
     tuning: defaultTuning,
     keepRunning: false,
-security: 'none',
+    security: 'none',
     nodes: [{ name: 'n1', clientPort: 2379, peerPort: 2380, fate: { kind: 'running' }, logOffset: 7 }],
   };
 }
@@ -57,14 +57,17 @@ describe('a record', () => {
     'cluster-v1-exited.json',
     'cluster-v1-first-apps.json',
     'cluster-v1-script.json',
+    'cluster-v2-shared.json',
   ])('that an older app wrote loses nothing when it is read and written: %s', async (name) => {
     const before = JSON.parse(await sample(name)) as { version: number };
     const { version, ...content } = before;
     const read = recordFormat.parse(JSON.stringify(before));
-    expect([version, read]).toEqual([1, { kind: 'read', content }]);
+    expect(name).toContain(`-v${version}-`);
+    expect(read).toEqual({ kind: 'read', content: { ...content, security: 'none' } });
     expect(read.kind === 'read' && JSON.parse(recordFormat.text(read.content))).toEqual({
       ...before,
-      version: 2,
+      security: 'none',
+      version: 3,
     });
   });
 

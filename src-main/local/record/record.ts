@@ -191,4 +191,6 @@ export type ClusterRecord = v.InferOutput<typeof clusterRecord>;
  * `cluster.json`. To change it, see `FileFormat`. Format 1 also noted where each node listened, which is now read from its
  * process. Its clusters are not shared and have no faults. Those of format 2 have no security.
  */
-export const recordFormat = FileFormat.first(recordV1).next(recordV2, (old) => old).next(clusterRecord, (old) => ({ ...old, security: 'none' as const }));
+export const recordFormat = FileFormat.first(recordV1)
+  .next(recordV2, (old) => old)
+  .next(clusterRecord, (old) => ({ ...old, security: 'none' as const }));

@@ -52,7 +52,8 @@ export function checkTuning(tuning: ClusterTuning, size = 1, security: ClusterSe
   for (const flag of tuning.extraFlags) {
     if (/^--?log-level=(warn|error|d?panic|fatal)$/i.test(flag))
       throw new Failure('FLAG_REFUSED', { flag, reason: 'hides-raft' });
-    if (hasTls(security) && TLS_FLAG.test(flag)) throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });
+    if (hasTls(security) && TLS_FLAG.test(flag))
+      throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });
     // etcd rotates only a file that it opens itself, and refuses to start without one.
     if (/^--?enable-log-rotation(=(1|t|true))?$/i.test(flag))
       throw new Failure('FLAG_REFUSED', { flag, reason: 'set-by-app' });

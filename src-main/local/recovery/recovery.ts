@@ -32,7 +32,9 @@ export interface RecoveryContext {
   readonly nodes: () => readonly LocalNode[];
   readonly record: () => ClusterRecord;
   /** Saves these fields of the record. */
-  readonly note: (change: Pick<ClusterRecord, 'aside' | 'awaitsAuth' | 'raisedTo' | 'recoveryUndone'>) => Promise<void>;
+  readonly note: (
+    change: Pick<ClusterRecord, 'aside' | 'awaitsAuth' | 'raisedTo' | 'recoveryUndone'>,
+  ) => Promise<void>;
   /** What a node was when it answered last. */
   readonly roleOf: (node: LocalNode) => 'voter' | 'learner';
   /** Keeps other actions off the cluster. The signal aborts when the user wants to stop it. */

@@ -60,7 +60,10 @@ export class Protection implements NodeProtection {
     this.security = record.security;
     this.#certificates = new Certificates(around.folder, this.security);
     this.#user = new LiveValue(readUser(around.folder));
-    this.#tokens = new NodeTokens(this.#user.value, { atVoter: this.#authenticate, refused: () => this.#use(null) });
+    this.#tokens = new NodeTokens(this.#user.value, {
+      atVoter: this.#authenticate,
+      refused: () => this.#use(null),
+    });
     const security = this.tls ? new OwnTls(this.tls) : plainSecurity;
     this.credentials = { ...openCredentials({ user: null, tls: null, security }), tokens: this.#tokens };
   }
@@ -86,7 +89,9 @@ export class Protection implements NodeProtection {
     // A password that was refused may be right for the data that a restore has put in place, or put back.
     if (!this.#user.value && !nodes.some(({ lives }) => lives)) this.#use(readUser(this.#around.folder));
     if (record.awaitsAuth && !this.#user.value) this.#rootPassword();
-    await (this.#preparing ??= this.#certificates.makeMissing(record.id).finally(() => (this.#preparing = null)));
+    await (this.#preparing ??= this.#certificates
+      .makeMissing(record.id)
+      .finally(() => (this.#preparing = null)));
   }
 
   /** As `setUser`, once a member has taken the password or has authentication off. Throws AUTH_FAILED, and as calls do. */
@@ -119,7 +124,8 @@ export class Protection implements NodeProtection {
         await cluster.change({ awaitsAuth: undefined });
       } catch (error) {
         const reason = errorText(error);
-        if (reason !== lastReason) log.warn('authentication was not turned on yet', { cluster: cluster.record.id, reason });
+        if (reason !== lastReason)
+          log.warn('authentication was not turned on yet', { cluster: cluster.record.id, reason });
         lastReason = reason;
         await pause(AGAIN_MS);
       }

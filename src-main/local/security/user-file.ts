@@ -30,7 +30,8 @@ export function readUser(clusterFolder: string): User | null {
 /** Throws FILE_NEWER, CLUSTER_FOLDER_GONE, and as `fileFailure`. */
 export function writeUser(clusterFolder: string, { name, password }: User): void {
   const [path, read] = [fileIn(clusterFolder), reading(clusterFolder)];
-  if (read?.kind === 'newer') throw new Failure('FILE_NEWER', { path, version: read.version, known: read.known });
+  if (read?.kind === 'newer')
+    throw new Failure('FILE_NEWER', { path, version: read.version, known: read.known });
   refuseGoneCluster(clusterFolder);
   try {
     writeAtomically(path, format.text({ name, password }));

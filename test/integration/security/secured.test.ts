@@ -58,7 +58,13 @@ it('after auth enable, a sign-in brings the same client back, until the password
   await etcdctl('user', 'add', 'alice:hers');
   await clusters.protection(id).signIn({ name: 'alice', password: 'hers' });
   await expect(getKey(client, key)).rejects.toMatchObject({ code: 'PERMISSION_DENIED' });
-  await terminalOf(fixture, clusters, id, 'ETCDCTL_USER', 'ETCDCTL_PASSWORD')('--user=root:first', 'user', 'delete', 'alice');
+  await terminalOf(
+    fixture,
+    clusters,
+    id,
+    'ETCDCTL_USER',
+    'ETCDCTL_PASSWORD',
+  )('--user=root:first', 'user', 'delete', 'alice');
   await until('the password is refused', () => clusterOf(clusters, id).user === null);
   await expect(getKey(client, key)).rejects.toMatchObject({ code: 'AUTH_REQUIRED' });
   expect(clusterOf(clusters, id).nodes[0]?.state.kind).toBe('up');
