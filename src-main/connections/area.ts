@@ -16,12 +16,12 @@ export function connectionsArea(
     save: os.save.handler(async ({ input }) => ({ id: await remotes.save(input.id, input.draft) })),
     remove: os.remove.handler(({ input }) => remotes.remove(input.id)),
     open: os.open.handler(({ input, signal }) => {
-      const opened = remotes.open(input.spec);
+      const opened = remotes.open(input.spec, input.like);
       return serveLive(new LiveValue({ kind: 'remote', id: opened.id } as const), signal, opened);
     }),
     test: os.test.handler(({ input: { id, draft }, signal }) =>
       untilDone(
-        new EndpointTest(draft.endpoints, (security) => remotes.credentialsOf(id, draft, security), log),
+        new EndpointTest(remotes.trialOf(id, draft), log),
         signal,
       ),
     ),

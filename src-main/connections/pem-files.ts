@@ -2,6 +2,7 @@ import { createHash, X509Certificate } from 'node:crypto';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { PemPart } from '@shared/contract/connections';
+import type { SshHost } from '@shared/contract/routes';
 import { writeAtomically } from '../base/files/atomic-file';
 import { fileFailure } from '../base/files/file-failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
@@ -37,13 +38,19 @@ export class PemFiles {
   }
 
   /** The settings with the present paths of the copies, which change when the data folder moves. */
-  located(tls: ConnectionRecord['tls']): ConnectionRecord['tls'] {
+  located<T extends Pick<ConnectionRecord, 'tls' | 'route'>>(record: T): T {
     const now = (path: string | null) => {
       if (path === null || basename(dirname(path)) !== basename(this.#folder)) return path;
       const here = join(this.#folder, basename(path));
       return isCopy(here) ? here : path;
     };
-    return { ...tls, ca: now(tls.ca), certificate: now(tls.certificate), key: now(tls.key) };
+    const host = (each: SshHost) => ({ ...each, keyFile: now(each.keyFile) });
+    const { tls, route } = record;
+    return {
+      ...record,
+      tls: { ...tls, ca: now(tls.ca), certificate: now(tls.certificate), key: now(tls.key) },
+      route: route.kind === 'ssh' ? { ...route, server: host(route.server), jumps: route.jumps.map(host) } : route,
+    };
   }
 
   /** The settings with a copy in place of each file that is not plain PEM, which is all that etcdctl reads. */
@@ -70,6 +77,12 @@ export class PemFiles {
     const names = new Set([...used].map((path) => basename(path)));
     for (const name of namesIn(this.#folder)) if (!names.has(name)) removeIfCopy(join(this.#folder, name));
   }
+}
+
+/** The certificates and keys that a connection names. */
+export function filesOf({ tls, route }: ConnectionRecord): string[] {
+  const hosts = route.kind === 'ssh' ? [...route.jumps, route.server] : [];
+  return [tls.ca, tls.certificate, tls.key, ...hosts.map(({ keyFile }) => keyFile)].filter((path) => path !== null);
 }
 
 function namesIn(folder: string): readonly string[] {

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { hasTls } from '@shared/contract/connection-spec';
 import { connectionColours, type ConnectionSpec, ROUND_TRIP_MS } from '@shared/contract/connections';
 import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
@@ -45,13 +46,12 @@ export interface RemoteShellOptions {
 /**
  * Makes an etcdctl of any version from 3.4 on talk to a connection. etcdctl has no option for another server name:
  * if the connection has one, etcdctl refuses the certificate, and a note says so. It asks for a password that is null.
- * NOT_FOUND when the member is unknown. READ_ONLY for a read-only spec, because nothing keeps etcdctl from writing.
+ * NOT_FOUND when the member is unknown.
  */
 export function remoteShell(
   spec: ConnectionSpec<string | null>,
   { connection: { name, colour }, member, etcdctl, version, rows }: RemoteShellOptions,
 ): ConnectionShell {
-  if (spec.readOnly) throw new Failure('READ_ONLY', { action: 'etcdctl' });
   const { endpoints, user, roundTripMs = ROUND_TRIP_MS.usual } = spec;
   const tls = spec.tls ?? systemTls;
   const secure = endpoints.some(hasTls);
@@ -85,10 +85,6 @@ export function remoteShell(
     ...(user !== null && { signsInAt: endpoints.filter(fits) }),
     ...timeoutFor(roundTripMs, rows),
   };
-}
-
-function hasTls(endpoint: string): boolean {
-  return endpoint.startsWith('https:');
 }
 
 /** etcdctl has 2 s to connect and sign in, which takes up to five round trips. Milliseconds. */
@@ -174,10 +170,11 @@ function outdatedNote(
   before: ConnectionRecord,
   { record: now, newPassword }: ConnectionNow,
 ): EtcdctlNote | null {
-  const reach = ({ endpoints, user, tls }: ConnectionRecord) => ({
+  const reach = ({ endpoints, user, tls, route }: ConnectionRecord) => ({
     endpoints: new Set(endpoints),
     user,
     tls,
+    route,
   });
   const hasPassword = newPassword === null || newPassword === env['ETCDCTL_PASSWORD'];
   if (hasPassword && isDeepStrictEqual(reach(before), reach(now))) return null;

@@ -10,6 +10,7 @@ import { type Credentials, openCredentials } from '../etcd/client/credentials';
 import { Lineage } from '../etcd/client/lineage';
 import { Traffic } from '../etcd/adaptive-timeouts';
 import { onRenewedUser } from '../etcd/tls/renewed-user';
+import type { Link } from './link';
 import { ObservedMembers } from './observed-members';
 import type { ConnectionRecord } from './records';
 import type { ConnectionNow } from './remote-shell';
@@ -17,6 +18,10 @@ import type { ConnectionNow } from './remote-shell';
 export interface RemoteOptions {
   /** Gets the password of the record's user when it is needed. */
   readonly password: (record: ConnectionRecord) => Promise<string>;
+  /** Opens the record's route and certificates. */
+  readonly link: (record: ConnectionRecord) => Link;
+  /** Asked at each write. */
+  readonly isReadOnly: (record: ConnectionRecord) => boolean;
   readonly intervalMs: () => number;
   readonly log: Log;
 }
@@ -28,6 +33,7 @@ export class Remote implements Disposable {
   readonly #lineage = new Lineage();
   readonly #traffic = new Traffic();
   readonly #now: LiveValue<ConnectionNow>;
+  #link: Link;
   #client: EtcdClient | null = null;
   #members: ObservedMembers | null = null;
   #renewals: Disposable | null = null;
@@ -42,6 +48,7 @@ export class Remote implements Disposable {
       formerSpares: [],
     });
     this.#options = options;
+    this.#link = options.link(record);
     this.#lineage.keep(record.endpoints);
     const { clusters } = this.#lineage;
     clusters.onChange(() => (this.#now.value = { ...this.#now.value, clusters: clusters.value ?? [] }));
@@ -77,6 +84,11 @@ export class Remote implements Disposable {
     };
   }
 
+  /** It is replaced when the route, the TLS settings or their secrets change. */
+  get link(): Link {
+    return this.#link;
+  }
+
   get record(): ConnectionRecord {
     return this.#now.value.record;
   }
@@ -108,9 +120,9 @@ export class Remote implements Disposable {
 
   /**
    * Applies a changed record. Users of the connection continue with the new settings; a new name alone does not
-   * reconnect. `password` is null when none was typed.
+   * reconnect. `password` is null when none was typed. `hasNewSecrets` is about those of the link.
    */
-  change(record: ConnectionRecord, password: string | null): void {
+  change(record: ConnectionRecord, password: string | null, hasNewSecrets = false): void {
     const { record: before, newPassword, clusters, formerClusters, spares, formerSpares } = this.#now.value;
     this.#now.value = {
       ...this.#now.value,
@@ -119,7 +131,12 @@ export class Remote implements Disposable {
       formerClusters: clusters.length > 0 ? clusters : formerClusters,
       formerSpares: spares.length > 0 ? spares : formerSpares,
     };
-    const isSame = password === null && isDeepStrictEqual(whatConnects(before), whatConnects(record));
+    const oldLink = this.#link;
+    if (hasNewSecrets || oldLink.isStuck(before.endpoints) || !isDeepStrictEqual(linkOf(before), linkOf(record))) {
+      this.#link = this.#options.link(record);
+      void oldLink.dispose();
+    }
+    const isSame = password === null && this.#link === oldLink && isDeepStrictEqual(whatConnects(before), whatConnects(record));
     // Only new connections can show that an endpoint no longer leads to several clusters.
     const mayLeadElsewhere =
       this.#lineage.clusterIdentity.isMixed || !isDeepStrictEqual(addressOf(before), addressOf(record));
@@ -136,27 +153,32 @@ export class Remote implements Disposable {
     this.#members?.reconnect({ endpoints, credentials: this.#credentials() });
   }
 
-  dispose(): void {
+  dispose(): Promise<void> {
     void this.#renewals?.dispose();
     this.#client?.dispose();
     this.#members?.dispose();
+    return this.#link.dispose();
   }
 
   #credentials(): Credentials {
     const { record } = this;
     const { user, tls } = record;
     const spec = specOf(record, () => this.#options.password(record));
-    const credentials = openCredentials({ ...spec, lineage: this.#lineage, traffic: this.#traffic });
-    if (user === null)
+    const credentials = openCredentials({ ...spec, security: this.#link.openSecurity(), way: this.#link.way, isReadOnly: () => this.#options.isReadOnly(this.record), lineage: this.#lineage, traffic: this.#traffic });
+    if (user === null && !this.#link.holdsKey)
       this.#renewals ??= onRenewedUser(tls, credentials.security.certificateUser, () => this.#reconnect());
     return credentials;
   }
 }
 
-function addressOf({ endpoints, tls }: ConnectionRecord): unknown {
-  return [endpoints, tls.serverName];
+function addressOf({ endpoints, tls, route }: ConnectionRecord): unknown {
+  return [endpoints, tls.serverName, route];
 }
 
-function whatConnects({ endpoints, user, tls, roundTripMs }: ConnectionRecord): unknown {
-  return { endpoints, user, tls, roundTripMs };
+function linkOf({ route, tls }: ConnectionRecord): unknown {
+  return [route, tls];
+}
+
+function whatConnects({ endpoints, user, roundTripMs }: ConnectionRecord): unknown {
+  return { endpoints, user, roundTripMs };
 }

@@ -1,41 +1,40 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
+import { newRecipients, secretNamesOf } from '@shared/contract/connection-secrets';
 import { specOf } from '@shared/contract/connection-spec';
-import {
-  type ConnectionDraft,
-  type ConnectionSpec,
-  type ConnectionsState,
-  type KeptPem,
-  ROUND_TRIP_MS,
+import type {
+  ConnectionAccess,
+  ConnectionDraft,
+  ConnectionSpec,
+  ConnectionsState,
+  KeptPem,
 } from '@shared/contract/connections';
 import { Failure } from '../base/failure';
 import type { OpenSecrets } from '../base/host/capabilities';
 import { StoredFile } from '../base/files/stored-file';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
-import type { Log } from '../base/log';
 import type { EtcdClient } from '../etcd/client/client';
-import { type Credentials, openCredentials } from '../etcd/client/credentials';
 import { pemOf } from '../etcd/tls/pem';
-import { systemTls } from '../etcd/tls/security';
+import type { RouteServices } from '../routes/route';
+import { checkCertificates, only, readDraft } from './draft';
+import type { Trial } from './endpoint-test';
+import { Link } from './link';
 import type { ObservedMembers } from './observed-members';
-import { Passwords } from './passwords';
-import { partsOf, PemFiles } from './pem-files';
-import { withFullPaths } from './paths';
-import { type ConnectionRecord, connectionsFormat, type StoredConnections } from './records';
+import { filesOf, partsOf, PemFiles } from './pem-files';
+import { type ConnectionRecord, connectionsFormat, passwordName, type StoredConnections, unsavedRecord } from './records';
 import { Remote, type RemoteOptions } from './remote';
 import type { Etcdctl } from './etcdctl-choice';
 import { clusterVersion, type ConnectionShell, following, remoteShell } from './remote-shell';
+import { SecretStore } from './secret-store';
 
-export interface RemoteConnectionsOptions {
-  readonly dataFolder: string;
-  /** null when the host has no store; passwords are then forgotten when the engine ends. */
+export interface RemoteConnectionsOptions extends RouteServices {
+  /** null when the host has no store; secrets are then forgotten when the engine ends. */
   readonly secrets: OpenSecrets | null;
   /** The interval between two questions to a member, in milliseconds. */
   readonly intervalMs: () => number;
   /** Finds the etcdctl for shells of a cluster with that version (null: unknown); null when none is installed. */
   readonly etcdctl: (version: string | null) => Promise<Etcdctl | null>;
-  readonly log: Log;
 }
 
 /**
@@ -44,31 +43,40 @@ export interface RemoteConnectionsOptions {
  */
 export class RemoteConnections implements Disposable {
   readonly #file: StoredFile<StoredConnections>;
-  readonly #passwords: Passwords;
+  readonly #secrets: SecretStore;
+  readonly #routeServices: RouteServices;
   readonly #pemFiles: PemFiles;
   readonly #remoteOptions: RemoteOptions;
   readonly #etcdctl: RemoteConnectionsOptions['etcdctl'];
   readonly #remotes = new Map<string, Remote>();
   readonly #unsaved = new Map<string, Remote>();
+  /** The saved connection that an unsaved one was opened like. */
+  readonly #origins = new Map<string, string>();
   readonly #state: LiveValue<ConnectionsState>;
+  #isUnlocked: (id: string) => boolean = () => false;
   #saving: Promise<unknown> = Promise.resolve();
 
-  constructor({ dataFolder, secrets, intervalMs, etcdctl, log }: RemoteConnectionsOptions) {
+  constructor({ secrets, intervalMs, etcdctl, ...services }: RemoteConnectionsOptions) {
+    const { dataFolder, log } = services;
+    this.#routeServices = services;
     this.#etcdctl = etcdctl;
     const path = join(dataFolder, 'connections.json');
     this.#file = new StoredFile({ path, format: connectionsFormat, what: 'connections', log });
-    this.#passwords = new Passwords(secrets, log);
+    this.#secrets = new SecretStore(secrets, log);
     this.#pemFiles = new PemFiles(dataFolder);
-    this.#remoteOptions = { password: (record) => this.#password(record), intervalMs, log };
+    this.#remoteOptions = { password: (record) => this.#password(record),
+ link: (record) => new Link(record, () => this.#linkSecrets(record), services),
+ isReadOnly: (record) => this.#accessNow(record) === 'read-only',
+ intervalMs, log };
     for (const record of this.#file.content?.connections ?? []) {
       // A file that was edited by hand may have an ID twice: neither connection may be lost at the next save.
       const id = this.#remotes.has(record.id) ? randomUUID() : record.id;
-      this.#remotes.set(id, this.#remote({ ...record, id, tls: this.#pemFiles.located(record.tls) }));
+      this.#remotes.set(id, this.#remote({ ...this.#pemFiles.located(record), id }));
     }
     // Connections that could not be read still use their files.
-    if (!this.#file.problem) this.#pemFiles.prune(this.#usedFiles());
+    if (!this.#file.problem) this.#pemFiles.prune(new Set(this.#records().flatMap(filesOf)));
     this.#state = new LiveValue(this.#now());
-    this.#passwords.kept.onChange(() => this.#publish());
+    this.#secrets.kept.onChange(() => this.#publish());
   }
 
   get state(): Live<ConnectionsState> {
@@ -84,23 +92,50 @@ export class RemoteConnections implements Disposable {
     return this.#find(id)?.record.endpoints;
   }
 
+  /** Also of an unsaved connection; undefined when it does not exist. */
+  recordOf(id: string): ConnectionRecord | undefined {
+    return this.#find(id)?.record;
+  }
+
+  /** The access that is set, whether or not the connection is unlocked. NOT_FOUND. */
+  accessOf(id: string): ConnectionAccess {
+    return this.#get(id).record.access;
+  }
+
+  /** The saved connection that an unsaved one was opened like; `id` itself for any other. */
+  originOf(id: string): string {
+    return this.#origins.get(id) ?? id;
+  }
+
+  /** While `isUnlocked` says so, a connection's client writes and its spec is 'read-write', whatever its access is. */
+  unlockWith(isUnlocked: (id: string) => boolean): void {
+    this.#isUnlocked = isUnlocked;
+  }
+
   /**
-   * Makes a connection that is neither saved nor listed, and lasts until the result is disposed of.
-   * CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH.
+   * Makes a connection that is neither saved nor listed, and lasts until the result is disposed of. For `like` and the errors see
+   * the contract.
    */
-  open(spec: ConnectionSpec): Disposable & { readonly id: string } {
-    // Refuses unusable certificates now.
-    openCredentials(spec);
+  open(spec: ConnectionSpec, like?: string): Disposable & { readonly id: string } {
     const id = randomUUID();
-    const remote = this.#remote(unsavedRecord(id, spec));
-    if (spec.user) this.#passwords.set(id, spec.user.password);
+    const model = like === undefined ? null : this.#getSaved(like).record;
+    const own = unsavedRecord(id, spec);
+    const names = secretNamesOf(own);
+    const typed = { ...spec.secrets, ...(spec.user && { [passwordName(spec.user.name)]: spec.user.password }) };
+    checkCertificates({ settings: own, typed });
+    const record = model ? { ...own, name: model.name, access: model.access, namespace: spec.namespace ?? model.namespace, secrets: only(model.secrets, names) } : own;
+    this.#secrets.set(id, { ...(model && only(this.#secrets.known(model.id), names)), ...typed });
+    const remote = this.#remote(record);
     this.#unsaved.set(id, remote);
-    const dispose = () => {
+    if (model) this.#origins.set(id, model.id);
+    const dispose = async () => {
       if (!this.#unsaved.delete(id)) return;
-      this.#passwords.forget(id);
-      remote.dispose();
+      this.#origins.delete(id);
+      this.#secrets.forget(id);
+      const closed = remote.dispose();
       // Lets the areas release what they hold for it.
       this.#publish();
+      await closed;
     };
     return { id, dispose };
   }
@@ -118,14 +153,15 @@ export class RemoteConnections implements Disposable {
     return this.#get(id).members;
   }
 
-  /** See `Connections.specOfAll`. Its certificates are PEM files, which curl can read, too. NOT_FOUND, PASSWORD_MISSING. */
+  /** See `Connections.specOfAll`. Its certificates are PEM files, which curl can read, too. NOT_FOUND, PASSWORD_MISSING, and as `Link.forHelpers`. */
   async spec(id: string): Promise<ConnectionSpec> {
-    const { record } = this.#get(id);
-    const tls = this.#pemFiles.inPem(record.tls);
-    return specOf({ ...record, tls }, record.user === null ? '' : await this.#password(record));
+    const { record, link } = this.#get(id);
+    const settings = { ...record, tls: this.#pemFiles.inPem(record.tls), access: this.#accessNow(record) };
+    const password = record.user === null ? '' : await this.#password(record);
+    return { ...specOf(settings, password), ...(await link.forHelpers(record.endpoints)) };
   }
 
-  /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member, READ_ONLY. */
+  /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member. */
   async shell(id: string, member: string | null): Promise<ConnectionShell> {
     const remote = this.#get(id);
     const { record, seen } = remote;
@@ -147,18 +183,25 @@ export class RemoteConnections implements Disposable {
 
   /** Creates a connection (`id` null) or changes one; returns its ID. For errors see the contract. */
   save(id: string | null, draft: ConnectionDraft): Promise<string> {
-    // One at a time: two saves at once must not choose the same name.
-    const saved = this.#saving.then(() => this.#save(id, draft));
-    this.#saving = saved.catch(() => undefined);
-    return saved;
+    return this.#inTurn(() => this.#save(id, draft));
+  }
+
+  /** Lets a connection sign in as this user from now on, and keeps the rest. Asks no endpoint. NOT_FOUND, FILE_NEWER. */
+  async signIn(id: string, { name, password }: { name: string; password: string }): Promise<void> {
+    const unsaved = this.#unsaved.get(id);
+    if (unsaved) {
+      this.#secrets.set(id, { ...this.#secrets.known(id), [passwordName(name)]: password });
+      unsaved.change({ ...unsaved.record, user: name }, password);
+    } else
+      await this.#inTurn(() => this.#save(id, { ...this.#getSaved(id).record, user: name, password, secrets: {} }));
   }
 
   remove(id: string): void {
     const remote = this.#getSaved(id);
     this.#write(this.#records().filter((record) => record.id !== id));
     this.#remotes.delete(id);
-    this.#passwords.forget(id);
-    remote.dispose();
+    this.#secrets.forget(id);
+    void remote.dispose();
     this.#publish();
   }
 
@@ -169,48 +212,65 @@ export class RemoteConnections implements Disposable {
     return { parts, path: parts.length > 0 ? this.#pemFiles.keep(name, text) : '' };
   }
 
-  /** The credentials of a draft. A password that the draft omits is the saved one of `id`. For `security` see `Identity`. */
-  credentialsOf(id: string | null, draft: ConnectionDraft, security?: Credentials['security']): Credentials {
-    const { user, password } = draft;
-    const record = id === null ? null : this.#get(id).record;
-    const kept = () => {
-      if (record && record.user === user) return this.#password(record);
-      return Promise.reject(new Failure('PASSWORD_MISSING', { user: user ?? '' }));
-    };
-    return openCredentials({ ...specOf(withFullPaths(draft), password ?? kept), security });
+  /** What a test of a draft needs. Secrets that the draft omits are the saved ones of `id`. NOT_FOUND, SECRET_WITHHELD. */
+  trialOf(id: string | null, draft: ConnectionDraft): Trial {
+    const saved = id === null ? null : this.#get(id).record;
+    if (saved) this.#refuseNewRecipients(saved, draft);
+    const { settings, typed, keptNames } = readDraft(draft);
+    const kept = keptNames.filter((name) => secretNamesOf(draft).includes(name));
+    const secrets = async () => ({ ...(saved && (await this.#secrets.getAll(saved, kept))), ...typed });
+    const savedPassword = () => this.#password({ id: '', secrets: {}, ...saved, user: draft.user });
+    const link = new Link(settings, secrets, this.#routeServices);
+    return { spec: specOf(settings, draft.password ?? savedPassword), link };
   }
 
-  dispose(): void {
-    for (const remote of [...this.#remotes.values(), ...this.#unsaved.values()]) remote.dispose();
+  async dispose(): Promise<void> {
+    const all = [...this.#remotes.values(), ...this.#unsaved.values()];
     this.#remotes.clear();
     this.#unsaved.clear();
+    await Promise.all(all.map((remote) => remote.dispose()));
+  }
+
+  /** One save at a time: two at once must not choose the same name. */
+  #inTurn(save: () => Promise<string>): Promise<string> {
+    const saved = this.#saving.then(save);
+    this.#saving = saved.catch(() => undefined);
+    return saved;
   }
 
   async #save(id: string | null, draft: ConnectionDraft): Promise<string> {
     this.#file.refuseNewer();
     const old = id === null ? null : this.#getSaved(id);
     this.#refuseTakenName(draft.name, id);
-    // Refuses unusable certificates now.
-    this.credentialsOf(id, draft);
-    const { password, ...settings } = withFullPaths(draft);
-    const own = id ?? randomUUID();
-    const sameUser = old?.record.user === draft.user;
-    let sealed = old && sameUser ? old.record.password : null;
-    const isNewPassword = draft.user !== null && password !== null;
-    if (isNewPassword) sealed = await this.#passwords.seal(own, password);
-    // The connection may have been removed while the password was being encrypted.
+    if (old) this.#refuseNewRecipients(old.record, draft);
+    const { settings, typed, keptNames } = readDraft(draft);
+    checkCertificates({ settings, typed });
+    const sealed = await this.#secrets.seal(typed);
+    // The connection may have been removed while the secrets were being encrypted.
     if (id !== null) this.#get(id);
-    const record: ConnectionRecord = { id: own, ...settings, password: sealed };
-    const others = this.#records().filter((other) => other.id !== own);
-    this.#write(
-      id === null ? [...others, record] : this.#records().map((each) => (each.id === id ? record : each)),
-    );
-    if (isNewPassword) this.#passwords.set(own, password);
-    else if (!sameUser) this.#passwords.forget(own);
-    if (old) old.change(record, isNewPassword ? password : null);
-    else this.#remotes.set(own, this.#remote(record));
+    // What is known of the keys under one namespace, such as an undo, must never be applied to another.
+    const stays = old?.record.namespace === settings.namespace ? old : null;
+    const secrets = { ...only(old?.record.secrets ?? {}, keptNames), ...sealed };
+    const record = { id: stays?.record.id ?? randomUUID(), ...settings, secrets };
+    const records = this.#records();
+    this.#write(old ? records.map((each) => (each.id === id ? record : each)) : [...records, record]);
+    const known = id === null ? {} : this.#secrets.known(id);
+    if (id !== null) this.#secrets.forget(id);
+    this.#secrets.set(record.id, { ...only(known, keptNames), ...typed });
+    const hasNewSecrets = secretNamesOf(record).some((name) => !keptNames.includes(name));
+    if (stays) stays.change(record, draft.user === null ? null : draft.password, hasNewSecrets);
+    else this.#put(this.#remote(record), old);
     this.#publish();
-    return own;
+    return record.id;
+  }
+
+  /** Adds a connection at the end, or in the place of another, which then ends. */
+  #put(remote: Remote, replaced: Remote | null): void {
+    const others = [...this.#remotes.values()];
+    this.#remotes.clear();
+    for (const each of replaced ? others.map((other) => (other === replaced ? remote : other)) : [...others, remote])
+      this.#remotes.set(each.record.id, each);
+    void replaced?.dispose();
   }
 
   #write(connections: readonly ConnectionRecord[]): void {
@@ -221,8 +281,29 @@ export class RemoteConnections implements Disposable {
     return new Remote(record, this.#remoteOptions);
   }
 
-  #password({ id, password, user }: ConnectionRecord): Promise<string> {
-    return this.#passwords.get(id, password, user ?? '');
+  async #password(record: Pick<ConnectionRecord, 'id' | 'secrets' | 'user'>): Promise<string> {
+    const user = record.user ?? '';
+    const password = await this.#secrets.get(record, passwordName(user));
+    if (password === undefined) throw new Failure('PASSWORD_MISSING', { user });
+    return password;
+  }
+
+  #hasPassword(record: ConnectionRecord): boolean {
+    return record.user !== null && this.#secrets.has(record, passwordName(record.user));
+  }
+
+  #linkSecrets(record: ConnectionRecord) {
+    return this.#secrets.getAll(record, secretNamesOf(record));
+  }
+
+  #accessNow({ id, access }: ConnectionRecord): ConnectionAccess {
+    return access !== 'read-write' && this.#isUnlocked(id) ? 'read-write' : access;
+  }
+
+  #refuseNewRecipients(saved: ConnectionRecord, draft: ConnectionDraft): void {
+    const usesSaved = draft.password === null && draft.user === saved.user && this.#hasPassword(saved);
+    const hosts = usesSaved && draft.sendSavedPassword !== true ? newRecipients(saved, draft) : [];
+    if (hosts.length > 0) throw new Failure('SECRET_WITHHELD', { hosts });
   }
 
   #find(id: string): Remote | undefined {
@@ -239,14 +320,6 @@ export class RemoteConnections implements Disposable {
     return found;
   }
 
-  #usedFiles(): ReadonlySet<string> {
-    return new Set(
-      this.#records().flatMap(({ tls: { ca, certificate, key } }) =>
-        [ca, certificate, key].filter((path) => path !== null),
-      ),
-    );
-  }
-
   #records(): readonly ConnectionRecord[] {
     return [...this.#remotes.values()].map(({ record }) => record);
   }
@@ -258,12 +331,13 @@ export class RemoteConnections implements Disposable {
   }
 
   #now(): ConnectionsState {
-    const connections = this.#records().map(({ password, ...record }) => ({
-      ...record,
-      hasPassword: record.user !== null && this.#passwords.has(record.id, password),
+    const connections = this.#records().map(({ secrets, ...settings }) => ({
+      ...settings,
+      hasPassword: this.#hasPassword({ ...settings, secrets }),
+      savedSecrets: secretNamesOf(settings).filter((name) => this.#secrets.has({ ...settings, secrets }, name)),
     }));
     const problem = this.#file.problem?.value ?? null;
-    return { connections, secretsKept: this.#passwords.kept.value, problem };
+    return { connections, secretsKept: this.#secrets.kept.value, problem };
   }
 
   #publish(): void {
@@ -271,17 +345,3 @@ export class RemoteConnections implements Disposable {
   }
 }
 
-/** It is named after its first endpoint. */
-function unsavedRecord(id: string, spec: ConnectionSpec): ConnectionRecord {
-  return {
-    id,
-    name: spec.endpoints[0] ?? '',
-    colour: 'grey',
-    endpoints: [...spec.endpoints],
-    user: spec.user?.name ?? null,
-    password: null,
-    tls: spec.tls ?? systemTls,
-    roundTripMs: spec.roundTripMs ?? ROUND_TRIP_MS.usual,
-    readOnly: spec.readOnly ?? false,
-  };
-}

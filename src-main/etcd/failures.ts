@@ -4,7 +4,6 @@ import { errorText, Failure, isFailure } from '../base/failure';
 import { truncated } from '../base/bytes/truncate';
 import { MalformedMessage } from './fields';
 import { ANSWER_MIB } from './limits';
-import { NO_WAY } from './route';
 import { isTokenRefused, serverFailure } from './server-failures';
 import type { RequestSubject } from './request-subject';
 
@@ -119,7 +118,7 @@ export function isLeaderless(error: unknown): boolean {
 export function wasNeverSent(failure: Failure): boolean {
   if (failure.code !== 'ENDPOINT_UNREACHABLE') return false;
   const { details } = readError(failure.cause);
-  if (neverConnected(details) || details.startsWith(NO_WAY)) return true;
+  if (neverConnected(details)) return true;
   return /No connection established|Name resolution failed|Channel closed before call started/i.test(details);
 }
 
@@ -139,6 +138,8 @@ export function neverConnected(details: string): boolean {
 /** The reasons behind Node's connection errors. */
 const problems: ReadonlyMap<string, ConnectionReason> = new Map([
   ['ECONNREFUSED', { kind: 'refused' }],
+  // A Unix socket that does not exist.
+  ['ENOENT', { kind: 'refused' }],
   ['ECONNRESET', { kind: 'lost' }],
   ['EPIPE', { kind: 'lost' }],
   ['ETIMEDOUT', { kind: 'timed-out' }],
@@ -153,7 +154,6 @@ function connectionProblem(details: string): ConnectionReason {
   const code = /\b(E[A-Z_]{3,})\b/.exec(details)?.[1];
   const known = code === undefined ? undefined : problems.get(code);
   if (known !== undefined) return known;
-  if (details.startsWith(NO_WAY)) return { kind: 'said', detail: details.slice(NO_WAY.length) };
   if (/Name resolution failed/i.test(details)) return { kind: 'host-not-found' };
   if (/Connection dropped|socket closed|Connection closed|Channel closed/i.test(details))
     return { kind: 'lost' };

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import type { ConnectionSpec } from '@shared/contract/connections';
+import type { Address, ConnectionSpec } from '@shared/contract/connections';
 import type { KeyValue } from '@shared/contract/keys';
 import { leaseText, signedLeaseId } from '@shared/lease-id';
 import { dialTarget } from '../etcd/endpoint';
@@ -33,13 +33,13 @@ export function asJson({ key, value, lease, createRevision, modRevision, version
  */
 export function asCurl(
   { key, value, lease }: KeyValue,
-  { endpoints: [endpoint = ''], tls, user }: ConnectionSpec,
+  { endpoints: [endpoint = ''], tls, user, localEnds }: ConnectionSpec,
 ): string {
   const leased = lease !== null && { lease: String(signedLeaseId(lease)) };
   const body = `'${JSON.stringify({ key: base64(key), value: base64(value), ...leased })}'`;
   // As an argument, other users could read the token in the process table.
   const token = user ? ['-H', '@<(echo "Authorization: $ETCD_TOKEN")'] : [];
-  const call = ['curl', '-sS', ...targetOf(endpoint, tls).map(quoteWord), ...token].join(' ');
+  const call = ['curl', '-sS', ...targetOf(endpoint, tls, localEnds?.[endpoint]).map(quoteWord), ...token].join(' ');
   return body.length <= MAX_ARGUMENT ? `${call} -d ${body}` : `printf %s ${body} | ${call} -d @-`;
 }
 
@@ -48,19 +48,24 @@ export function curlNeeds({
   user,
   tls,
 }: Pick<ConnectionSpec, 'user' | 'tls'>): 'token' | 'certificate' | null {
-  if (tls?.certificate) return 'certificate';
+  if (tls?.certificate || tls?.preset) return 'certificate';
   return user && 'token';
 }
 
-/** The URL, and the options that curl needs to reach it. */
-function targetOf(endpoint: string, tls: ConnectionSpec['tls']): readonly string[] {
-  const { host, port, tls: isSecure } = dialTarget(endpoint);
-  const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
-  if (!isSecure) return [`http://${address}/v3/kv/put`];
+/** The URL, and the options that curl needs to reach it. `localEnd` is where its route begins, while Quorate runs. */
+function targetOf(endpoint: string, tls: ConnectionSpec['tls'], localEnd: Address | undefined): readonly string[] {
+  const { address, authority, port, tls: isSecure } = dialTarget(endpoint);
+  const serverName = isSecure ? tls?.serverName : null;
+  const place = localEnd ?? address;
   const option = (name: string, value: string | null | undefined) => (value ? [name, value] : []);
+  const way =
+    'path' in place
+      ? ['--unix-socket', place.path]
+      : option('--connect-to', localEnd ? `::${place.host}:${place.port}` : serverName && `::${authority}`);
+  if (!isSecure) return [`http://${authority}/v3/kv/put`, ...way];
   return [
-    `https://${tls?.serverName ? `${tls.serverName}:${port}` : address}/v3/kv/put`,
-    ...option('--connect-to', tls?.serverName && `::${address}`),
+    `https://${serverName ? `${serverName}${port === 0 ? '' : `:${port}`}` : authority}/v3/kv/put`,
+    ...way,
     ...option('--cacert', tls?.ca),
     ...option('--cert', tls?.certificate),
     ...option('--key', tls?.key),

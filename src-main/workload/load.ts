@@ -407,7 +407,7 @@ function clientOf(
   { endpoints, ...identity }: WorkloadSpec['target'],
   nodes: RunningNodes | null,
 ): EtcdClient {
-  const credentials = openCredentials({ ...identity, ...(nodes && { route: nodes.route }) });
+  const credentials = openCredentials({ ...identity, ...(nodes && { way: nodes }) });
   return new EtcdClient({ endpoints, credentials, log: silentLog });
 }
 

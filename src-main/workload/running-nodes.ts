@@ -1,25 +1,30 @@
-import { dialTarget } from '../etcd/endpoint';
-import type { Route } from '../etcd/route';
+import type { Address } from '@shared/contract/connections';
+import { Failure } from '../base/failure';
+import type { DialTarget } from '../etcd/endpoint';
+import type { Way } from '../etcd/way';
 
 /**
  * Keeps a workload away from the port of a local node that is down, where another etcd may answer. To the workload that port
  * refuses connections. Removing the endpoint instead would move all clients to other members, and hold their writes when it returns.
  */
-export class RunningNodes {
-  #ports: readonly number[] = [];
-
-  readonly route: Route = {
-    kind: 'detour',
-    placeOf: (place) =>
-      this.#ports.includes(place.port) ? Promise.resolve(place) : Promise.reject(new Error('ECONNREFUSED')),
-  };
+export class RunningNodes implements Way {
+  #endpoints: readonly string[];
 
   constructor(endpoints: readonly string[]) {
-    this.set(endpoints);
+    this.#endpoints = endpoints;
   }
 
   /** From now on, new connections go only to these endpoints. */
   set(endpoints: readonly string[]): void {
-    this.#ports = endpoints.map((endpoint) => dialTarget(endpoint).port);
+    this.#endpoints = endpoints;
+  }
+
+  addressOf({ endpoint, address }: DialTarget): Promise<Address> {
+    if (this.#endpoints.includes(endpoint)) return Promise.resolve(address);
+    return Promise.reject(new Failure('ENDPOINT_UNREACHABLE', { endpoint, reason: { kind: 'refused' } }));
+  }
+
+  problem(): null {
+    return null;
   }
 }

@@ -31,6 +31,10 @@ export function reasonText(failure: FailureValue): string | null {
     const { reason } = failure.data;
     return t(`reasons.pem.${reason.kind}`, plain(reason));
   }
+  if (failure.code === 'PRESET_FAILED') {
+    const { reason } = failure.data;
+    return t(`reasons.preset.${reason.kind}`, plain(reason));
+  }
   if (failure.code === 'TERMINAL_UNAVAILABLE') {
     const { reason } = failure.data;
     return t(`reasons.shell.${reason.kind}`, plain(reason));

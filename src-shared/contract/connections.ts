@@ -1,8 +1,10 @@
 import * as v from 'valibot';
+import { fromText } from '../bytes';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
+import { hopReport, type RouteSettings, routeSettings } from './routes';
 
 /** The colours of connections, by name; the window defines each for both themes. */
 export const connectionColours = [
@@ -27,12 +29,33 @@ export const connectionName = v.pipe(
   v.regex(/^[^\p{Cc}]+$/u),
 );
 
-/** `http://host:port` or `https://host:port`, with an IPv6 host in brackets, and nothing else. */
+/**
+ * `http://host:port` or `https://host:port`, with an IPv6 host in brackets; or a Unix socket as `unix:///path`, with TLS as
+ * `unixs:///path`. With an SSH route, the socket is on the SSH host.
+ */
 export const endpointUrl = v.pipe(
   v.string(),
-  v.regex(/^https?:\/\/(?:\[[0-9a-fA-F:.]+\]|[^\s/:?#@[\]]+):\d{1,5}$/),
-  v.check((url) => Number(url.slice(url.lastIndexOf(':') + 1)) <= 65_535),
+  v.regex(/^(?:https?:\/\/(?:\[[0-9a-fA-F:.]+\]|[^\s/:?#@[\]]+):\d{1,5}|unixs?:\/\/\/[^\s,?#%]+)$/),
+  v.check((url) => url.startsWith('unix') || Number(url.slice(url.lastIndexOf(':') + 1)) <= 65_535),
 );
+
+/** Whether a connection writes at once, asks before each write, or refuses writes. */
+export const connectionAccess = v.picklist(['read-write', 'confirm', 'read-only']);
+export type ConnectionAccess = v.InferOutput<typeof connectionAccess>;
+
+/** The prefix of all keys of a connection, in the escaped notation of keys; '' for none. */
+export const connectionNamespace = v.pipe(
+  v.string(),
+  v.maxLength(1000),
+  v.check((text) => fromText(text).ok),
+);
+
+/** Secrets by the names of `secretNamesOf`. */
+const secrets = v.record(v.string(), v.string());
+export type ConnectionSecrets = Readonly<Record<string, string>>;
+
+export const kubernetesKinds = ['kubeadm', 'k3s', 'rke2'] as const;
+export type KubernetesKind = (typeof kubernetesKinds)[number];
 
 /** Maximum endpoints of a connection. */
 export const MAX_ENDPOINTS = 30;
@@ -56,6 +79,11 @@ export const tlsOptions = v.object({
   serverName: v.nullable(v.pipe(v.string(), v.minLength(1))),
   /** Accepts any server certificate: anyone in between can read and change everything. */
   skipVerify: v.boolean(),
+  /**
+   * Reads the CA, the certificate and the key from where this kind of Kubernetes keeps them on the route's SSH host, in place of
+   * the three files. They stay in memory. Nothing runs there until the user has agreed to `sudo`.
+   */
+  preset: v.exactOptional(v.object({ kind: v.picklist(kubernetesKinds), sudoAgreed: v.boolean() })),
 });
 export type TlsOptions = v.InferOutput<typeof tlsOptions>;
 
@@ -68,6 +96,16 @@ const roundTripMs = v.pipe(
   v.maxValue(ROUND_TRIP_MS.max),
 );
 
+/** A TCP port or a Unix socket, as `net.connect` takes it. An IPv6 address comes without brackets. */
+export type Address = { readonly host: string; readonly port: number } | { readonly path: string };
+
+/** The CAs to trust, and our own certificate with its unencrypted key. PEM. */
+export interface Certificates {
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
+}
+
 /**
  * How to reach a cluster and who we are there, as plain data. The engine's client, the helpers, HTTP calls, terminals
  * and the command line all take it. Inside the engine, a password can also be unknown, or a function that gets it.
@@ -77,8 +115,18 @@ export interface ConnectionSpec<Password = string> {
   /** For `https` endpoints; when null, the system's CAs and no certificate of our own. */
   readonly tls: TlsOptions | null;
   readonly user: { readonly name: string; readonly password: Password } | null;
-  /** Whether to refuse writes with READ_ONLY, before anything is sent; false when omitted. */
-  readonly readOnly?: boolean;
+  /** 'read-write' when omitted. */
+  readonly access?: ConnectionAccess;
+  /** See `connectionNamespace`; none when omitted. */
+  readonly namespace?: string;
+  /** Direct when omitted. */
+  readonly route?: RouteSettings;
+  /** Only for `open`. The engine passes none of them on. */
+  readonly secrets?: ConnectionSecrets;
+  /** Only from the engine to its helpers: where the route begins on this machine, for each endpoint. */
+  readonly localEnds?: Readonly<Record<string, Address>>;
+  /** Only from the engine to its helpers: used instead of the files of `tls`, when those alone are not enough. */
+  readonly certificates?: Certificates;
   /** The round trip to assume until one is measured. Milliseconds. */
   readonly roundTripMs?: number;
 }
@@ -87,11 +135,14 @@ const connectionSpec: v.GenericSchema<ConnectionSpec> = v.object({
   endpoints,
   tls: v.nullable(tlsOptions),
   user: v.nullable(v.object({ name: userName, password: v.string() })),
-  readOnly: v.exactOptional(v.boolean()),
+  access: v.exactOptional(connectionAccess),
+  namespace: v.exactOptional(connectionNamespace),
+  route: v.exactOptional(routeSettings),
+  secrets: v.exactOptional(secrets),
   roundTripMs: v.exactOptional(roundTripMs),
 });
 
-/** The settings of a connection, except for its password. */
+/** The settings of a connection, except for its secrets. */
 const settings = {
   name: connectionName,
   colour: v.picklist(connectionColours),
@@ -105,14 +156,19 @@ const settings = {
    * up after five of them and a second.
    */
   roundTripMs: v.optional(roundTripMs, ROUND_TRIP_MS.usual),
+  access: v.optional(connectionAccess, 'read-write'),
+  namespace: v.optional(connectionNamespace, ''),
+  route: v.optional(routeSettings, { kind: 'direct' }),
 };
 
-/** A connection to a remote cluster. Its password never leaves the engine. */
+/** A connection to a remote cluster. Its secrets never leave the engine. */
 export const remoteConnection = v.object({
   id: v.string(),
   ...settings,
   /** Whether the engine has a password for `user`. */
   hasPassword: v.boolean(),
+  /** The names of the other secrets that the engine has: see `secretNamesOf`. */
+  savedSecrets: v.array(v.string()),
 });
 export type RemoteConnection = v.InferOutput<typeof remoteConnection>;
 
@@ -120,6 +176,10 @@ export const connectionDraft = v.object({
   ...settings,
   /** null keeps the saved one. Ignored without a user. */
   password: v.nullable(v.string()),
+  /** An omitted secret keeps the saved one, and '' removes it. Those that the settings do not use are dropped. */
+  secrets: v.exactOptional(secrets),
+  /** The user has seen that the saved password will go to other servers: see `newRecipients`. */
+  sendSavedPassword: v.exactOptional(v.boolean()),
 });
 export type ConnectionDraft = v.InferOutput<typeof connectionDraft>;
 
@@ -159,7 +219,25 @@ export const endpointReport = v.object({
 });
 export type EndpointReport = v.InferOutput<typeof endpointReport>;
 
-export const connectionTest = v.object({ reports: v.array(endpointReport), done: v.boolean() });
+/** A certificate that a test has met. */
+export const certificateReport = v.object({
+  role: v.picklist(['server', 'client', 'ca']),
+  /** The endpoint that showed it; null for the connection's own. */
+  endpoint: v.nullable(v.string()),
+  /** Its common name; '' without one. */
+  subject: v.string(),
+  /** The end of its validity, in ISO 8601. */
+  expiresAt: v.string(),
+});
+export type CertificateReport = v.InferOutput<typeof certificateReport>;
+
+export const connectionTest = v.object({
+  /** The hops of the route, in order; empty for a direct connection. */
+  hops: v.array(hopReport),
+  reports: v.array(endpointReport),
+  certificates: v.array(certificateReport),
+  done: v.boolean(),
+});
 export type ConnectionTest = v.InferOutput<typeof connectionTest>;
 
 /** What a PEM file is for. */
@@ -181,19 +259,21 @@ export const connections = {
   watch: live(v.object({}), connectionsState),
   /**
    * Creates a connection (`id` null) or changes one, which reconnects its users. NAME_TAKEN, NOT_FOUND,
-   * CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH, FILE_NEWER. Asks no endpoint.
+   * CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH, SECRET_WITHHELD, FILE_NEWER. Asks no endpoint. A connection
+   * whose namespace changes gets a new ID, because nothing that is known of its keys holds any more.
    */
   save: procedure.input(draftOf).output(v.object({ id: v.string() })),
   /** Deletes a connection with its password, and ends everything that uses it. */
   remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
   /**
    * Makes an unsaved connection, and sends its reference once. It lasts until the stream ends, every area takes it, and
-   * `watch` does not list it. CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH. Asks no endpoint.
+   * `watch` does not list it. With `like`, it has the access of that saved connection, and those of its secrets that the spec's
+   * route and key need. NOT_FOUND, CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH. Asks no endpoint.
    */
-  open: live(v.object({ spec: connectionSpec }), connectionRef),
+  open: live(v.object({ spec: connectionSpec, like: v.exactOptional(v.string()) }), connectionRef),
   /**
    * Tests each endpoint of a draft by itself, all at once, with deadlines that follow its `roundTripMs`; saves nothing.
-   * Ends after the state with `done`; ending the stream cancels the calls.
+   * Ends after the state with `done`; ending the stream cancels the calls. SECRET_WITHHELD.
    */
   test: live(draftOf, connectionTest),
   /**

@@ -18,16 +18,18 @@ import { callFailure, isNotPermitted } from '../failures';
 import { Auth } from '../gen/auth_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import { AdaptiveTimeouts, type Traffic } from '../adaptive-timeouts';
-import { direct, type Route } from '../route';
 import { orCancelled } from '../signals';
 import { subjectOf } from '../request-subject';
 import { withCertificateUser } from '../tls/certificate-user';
 import { TRY_MS } from '../tls/diagnosis';
 import { plainSecurity, type Security } from '../tls/security';
+import { dialTarget } from '../endpoint';
+import type { Way } from '../way';
 import { failUnsent, endpointAnswered } from '../retry-verdict';
 import { checkOf } from './answer';
 import type { ChannelCallOptions, OpenOptions } from './call-options';
 import { Leaderless } from './dials/leaderless';
+import { inTime } from './dials/in-time';
 import { Lineage } from './lineage';
 import { EtcdStream, type OpenStream, type StreamListener } from './stream';
 import { GrpcConnection } from './grpc-connection';
@@ -40,9 +42,11 @@ export interface EtcdChannelOptions {
   /** The user of the calls; none when omitted. */
   readonly tokens?: Tokens;
   /** How to reach the endpoint; directly when omitted. */
-  readonly route?: Route;
-  /** Whether to refuse calls that write with READ_ONLY, before anything is sent; false when omitted. */
-  readonly readOnly?: boolean;
+  readonly way?: Way | undefined;
+  /** Whether to refuse calls that write with READ_ONLY, before anything is sent. Asked at each write; never when omitted. */
+  readonly isReadOnly?: () => boolean;
+  /** The prefix that all keys have on the wire, and no caller sees; none when omitted. */
+  readonly namespace?: Uint8Array;
   /** The round trip to assume until one is measured, in milliseconds; 0 when omitted. See `AdaptiveTimeouts`. */
   readonly roundTripMs?: number;
   /** Collects what answers reveal about the cluster; shared by the channels to one cluster. */
@@ -67,7 +71,7 @@ export class EtcdChannel implements Disposable {
   readonly #grpc: GrpcConnection;
   readonly #deadlineMs: number;
   readonly #security: Security;
-  readonly #route: Route;
+  readonly #way: Way | undefined;
   readonly #calls = new Set<{ cancel(): void }>();
   readonly #streams = new Set<OpenStream>();
   readonly #losses = new RateLimiter(LOSSES.burst, LOSSES.everyMs);
@@ -82,8 +86,9 @@ export class EtcdChannel implements Disposable {
       deadlineMs = DEFAULT_DEADLINE_MS,
       security = plainSecurity,
       tokens = noTokens,
-      route = direct,
-      readOnly = false,
+      way,
+      isReadOnly = () => false,
+      namespace = new Uint8Array(),
       roundTripMs = 0,
       lineage = new Lineage(),
       traffic,
@@ -92,18 +97,20 @@ export class EtcdChannel implements Disposable {
     this.timeouts = new AdaptiveTimeouts(roundTripMs);
     this.#grpc = new GrpcConnection(endpoint, {
       security,
-      route,
-      readOnly,
+      way,
+      isReadOnly,
+      namespace,
       traffic,
       dialMs: this.timeouts.measuringMs,
       pingMs: this.timeouts.pingMs,
     });
     this.#deadlineMs = deadlineMs;
     this.#security = security;
-    this.#route = route;
-    this.user = new ChannelUser(this, tokens, (request, options) =>
-      this.#told(Auth.method.authenticate, request, options, null),
-    );
+    this.#way = way;
+    this.user = new ChannelUser(this, tokens, async (request, options) => {
+      await this.#prepare(options);
+      return this.#told(Auth.method.authenticate, request, options, null);
+    });
     this.lineage = lineage;
     this.#grpc.onLost(() => {
       lineage.clusterIdentity.interrupt(endpoint);
@@ -248,6 +255,16 @@ export class EtcdChannel implements Disposable {
   /** The token of a call, as soon as the call may be sent. */
   #token(options: ChannelCallOptions): Promise<string | null> {
     if (this.#resting) return this.#resting.then(() => this.#token(options));
+    return this.#prepare(options)?.then(() => this.#signIn(options)) ?? this.#signIn(options);
+  }
+
+  /** See `GrpcConnection.prepare`. */
+  #prepare({ signal, deadlineMs = this.#deadlineMs }: ChannelCallOptions): Promise<void> | null {
+    const preparing = this.#grpc.prepare();
+    return preparing && inTime(preparing, this.endpoint, deadlineMs, signal).catch(failUnsent);
+  }
+
+  #signIn(options: ChannelCallOptions): Promise<string | null> {
     if (options.anonymous === true) return Promise.resolve(null);
     const {
       deadlineMs = this.#deadlineMs,
@@ -369,8 +386,10 @@ export class EtcdChannel implements Disposable {
   }
 
   async #why(failure: Failure): Promise<Failure> {
+    const ofWay = failure.code === 'ENDPOINT_UNREACHABLE' && this.#way?.problem(dialTarget(this.endpoint));
+    if (ofWay) return new Failure(ofWay.code, ofWay.data, { cause: failure });
     const tryMs = this.timeouts.answerMs(TRY_MS);
-    const explained = await this.#security.explain(this.endpoint, failure, this.#route, tryMs);
+    const explained = await this.#security.explain(this.endpoint, failure, this.#way, tryMs);
     const user = this.user.name === null ? this.#security.certificateUser : null;
     if (user === null) return explained;
     return withCertificateUser(explained, { endpoint: this.endpoint, user }, () => this.#lookUp(user));

@@ -16,6 +16,9 @@ import type { Live } from '../../base/live';
 import { LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
 import { Failure, isFailure } from '../../base/failure';
+import { UserTokens } from '../auth/token';
+import type { Reach } from '../socket';
+import { plainSecurity } from '../tls/security';
 import { mayRepeat, writes } from '../rpcs';
 import type { ClusterGroup } from '../cluster-identity';
 import { orCancelled } from '../signals';
@@ -70,6 +73,7 @@ export class EtcdClient implements Disposable {
   readonly lineage: Lineage;
   /** See `pinnedTo`. */
   readonly pinnedRevision: bigint | null = null;
+  readonly #log: Log;
   readonly #clock: () => number;
   readonly #cutOff: () => readonly string[];
   readonly #health = new LiveValue<readonly EndpointHealth[]>([]);
@@ -92,6 +96,7 @@ export class EtcdClient implements Disposable {
     const { clock = () => performance.now(), cutOff = () => [] } = options;
     this.#cutOff = cutOff;
     this.#clock = clock;
+    this.#log = log;
     this.#credentials = credentials;
     this.lineage = credentials?.lineage ?? new Lineage();
     const pick: AttemptContext['pick'] = (picked) => this.pick(picked);
@@ -120,9 +125,30 @@ export class EtcdClient implements Disposable {
     return this.#endpoints;
   }
 
+  /** See `EtcdChannelOptions.namespace`. */
+  get namespace(): Uint8Array {
+    return this.#credentials?.namespace ?? new Uint8Array();
+  }
+
+  /** What reaches any address of the cluster as this client does: give it to `openSocket`, or to a channel without a user. */
+  get reach(): Reach {
+    return { security: this.#credentials?.security ?? plainSecurity, way: this.#credentials?.way };
+  }
+
+  /** A client that reaches the same cluster in the same way, as another user. The caller disposes of it. */
+  asUser(name: string, password: string): EtcdClient {
+    const credentials = { ...this.#credentials, ...this.reach, tokens: new UserTokens(name, password) };
+    return new EtcdClient({ endpoints: this.#endpoints, credentials, log: this.#log });
+  }
+
+  /** The user that signs in with a password; null without one. */
+  get passwordUser(): string | null {
+    return this.#credentials?.tokens.user ?? null;
+  }
+
   /** The user of the calls, by password or by certificate; null when they have none. */
   get user(): string | null {
-    return this.#credentials?.tokens.user ?? this.certificateUser;
+    return this.passwordUser ?? this.certificateUser;
   }
 
   /** The user that the client certificate names when no user is given; null without such a certificate. */
@@ -406,7 +432,7 @@ export class EtcdClient implements Disposable {
 
   /** Checked here, too, so that no member is even looked for. */
   #admit(method: DescMethod, request: Message | null): void {
-    admit(this.#credentials?.readOnly ?? false, method, request);
+    admit(() => this.#credentials?.isReadOnly?.() ?? false, method, request);
   }
 
   /** Long enough for the slowest of the endpoints, since any of them may take the call. */

@@ -1,6 +1,7 @@
+import { fromText } from '@shared/bytes';
 import type { ConnectionSpec } from '@shared/contract/connections';
-import { direct, type Route } from '../route';
-import { openSecurity, type Security } from '../tls/security';
+import { openSecurity, type Security, systemTls } from '../tls/security';
+import { type Way, wayThrough } from '../way';
 import type { EtcdChannelOptions } from './channel';
 import { Lineage } from './lineage';
 import { Traffic } from '../adaptive-timeouts';
@@ -10,8 +11,10 @@ import { noTokens, type Password, UserTokens } from '../auth/token';
 export interface Identity extends Omit<ConnectionSpec<Password>, 'endpoints'> {
   /** The certificates of `tls`, if they were read already. */
   readonly security?: Security | undefined;
-  /** How to reach the endpoints; directly when omitted. */
-  readonly route?: Route;
+  /** How to reach the endpoints; through `localEnds` when omitted. */
+  readonly way?: Way | undefined;
+  /** For an access that can change; `access` decides when omitted. */
+  readonly isReadOnly?: () => boolean;
   /** What is known of the cluster; nothing when omitted. */
   readonly lineage?: Lineage;
   /** Records when data moves; pass it when other credentials share the same network link. */
@@ -20,7 +23,7 @@ export interface Identity extends Omit<ConnectionSpec<Password>, 'endpoints'> {
 
 /** What all channels of a connection share. */
 export type Credentials = Required<Pick<EtcdChannelOptions, 'security' | 'tokens'>> &
-  Pick<EtcdChannelOptions, 'route' | 'readOnly' | 'roundTripMs' | 'lineage' | 'traffic'>;
+  Pick<EtcdChannelOptions, 'way' | 'isReadOnly' | 'namespace' | 'roundTripMs' | 'lineage' | 'traffic'>;
 
 /**
  * Prepares an identity for use and reads its certificates: CERTIFICATE_UNREADABLE, CERTIFICATE_KEY_MISMATCH. The
@@ -29,13 +32,25 @@ export type Credentials = Required<Pick<EtcdChannelOptions, 'security' | 'tokens
 export function openCredentials({
   user,
   tls,
-  security = openSecurity(tls ?? undefined),
-  route = direct,
-  readOnly = false,
+  certificates,
+  security = openSecurity(tls ?? systemTls, certificates && (() => certificates)),
+  route,
+  localEnds,
+  way = route && route.kind !== 'direct' ? wayThrough(localEnds ?? {}) : undefined,
+  access,
+  isReadOnly = () => access === 'read-only',
+  namespace = '',
   roundTripMs = 0,
   lineage = new Lineage(),
   traffic = new Traffic(),
 }: Identity): Credentials {
   const tokens = user ? new UserTokens(user.name, user.password) : noTokens;
-  return { security, route, readOnly, roundTripMs, tokens, lineage, traffic };
+  return { security, way, isReadOnly, namespace: namespaceOf(namespace), roundTripMs, tokens, lineage, traffic };
+}
+
+/** The bytes of a spec's namespace, which the contract has checked. */
+export function namespaceOf(text: string): Uint8Array {
+  const parsed = fromText(text);
+  if (!parsed.ok) throw new Error(`The namespace cannot be read at ${parsed.at}.`);
+  return parsed.bytes;
 }

@@ -9,16 +9,16 @@ import type {
   MessageShape,
 } from '@bufbuild/protobuf';
 import { create, isMessage, toBinary } from '@bufbuild/protobuf';
-import type { ClientDuplexStream, ClientOptions, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
+import type { ClientDuplexStream, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
 import {
   Client,
   connectivityState,
-  credentials,
   logVerbosity,
   Metadata,
   setLogVerbosity,
   status,
 } from '@grpc/grpc-js';
+import type { Address } from '@shared/contract/connections';
 import { asBuffer } from '../../base/bytes/buffer';
 import { enqueueFairly } from '../../base/scheduling/fair-queue';
 import { whenIdle } from '../../base/scheduling/when-idle';
@@ -27,16 +27,17 @@ import type { Disposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
 import { type DialTarget, dialTarget } from '../endpoint';
 import { isNotPermitted, markEarly, ranOutOfTime } from '../failures';
-import type { Route } from '../route';
+import { outOfNamespace } from '../namespace/answers';
+import { intoNamespace } from '../namespace/requests';
+import { addressFor, type Way } from '../way';
 import { mayDiverge } from '../divergent-txn';
 import { TxnRequestSchema } from '../gen/kv_pb';
 import { Maintenance } from '../gen/maintenance_pb';
 import { rpcPath, writes } from '../rpcs';
 import type { Security } from '../tls/security';
-import { checkServerName } from '../tls/server-name';
 import { answerOf } from './answer';
-import { detourTo } from './detour';
 import { grpcOptions } from './grpc-options';
+import { grpcTarget } from './grpc-target';
 import {
   CLOSING_MS,
   DIAL_MS,
@@ -44,7 +45,6 @@ import {
   ON_DATA,
   ON_SESSION,
   patchGrpc,
-  withValidServerName,
 } from './grpc-patches';
 import { FailedDials } from './dials/failed-dials';
 import { replacementFor } from './dials/hung';
@@ -59,8 +59,9 @@ if (!process.env['GRPC_VERBOSITY']) setLogVerbosity(logVerbosity.NONE);
 /** How to reach an endpoint, how to verify its server, and what may be sent to it. */
 export interface GrpcConnectionOptions {
   readonly security: Security;
-  readonly route: Route;
-  readonly readOnly: boolean;
+  readonly way?: Way | undefined;
+  readonly isReadOnly: () => boolean;
+  readonly namespace: Uint8Array;
   /** How long a dial may take. Milliseconds. */
   readonly dialMs: number;
   /** See `AdaptiveTimeouts.pingMs`. */
@@ -100,6 +101,8 @@ export class GrpcConnection implements Disposable {
   readonly #unclosed = new Set<ClientHttp2Session>();
   /** After a dial that failed, it only repeats that error: gRPC does not dial again by itself. */
   #client: Client;
+  /** Where to dial; null until `prepare` has found out. */
+  #address: Address | null;
   #receivedAt = -Infinity;
   #movedBytes = 0;
   /** The send time of the newest answered call. */
@@ -110,6 +113,7 @@ export class GrpcConnection implements Disposable {
     this.#endpoint = endpoint;
     this.#dial = dialTarget(endpoint);
     this.#options = options;
+    this.#address = options.way || options.security.load ? null : this.#dial.address;
     this.#client = this.#open();
     this.#watch(this.#client);
   }
@@ -129,9 +133,24 @@ export class GrpcConnection implements Disposable {
     return whenIdle(() => this.#movedBytes, periodMs, listener);
   }
 
+  /**
+   * Gets what a dial needs: the way's address, and certificates that are not files. Await it before a call; null when
+   * there is nothing to wait for. Fails as the way or the certificates do.
+   */
+  prepare(): Promise<void> | null {
+    const { way, security } = this.#options;
+    if (!way && !security.load) return null;
+    if (this.#client.getChannel().getConnectivityState(false) === READY) return null;
+    return addressFor(this.#dial, this.#options).then((address) => {
+      if (this.#closed || this.#address) return;
+      this.#address = address;
+      this.#use(this.#open());
+    });
+  }
+
   /** Fails with READ_ONLY unless the call may be sent. `request` is null for a client stream. */
   admit(method: DescMethod, request: Message | null): void {
-    admit(this.#options.readOnly, method, request);
+    admit(this.#options.isReadOnly, method, request);
   }
 
   /**
@@ -277,21 +296,7 @@ export class GrpcConnection implements Disposable {
   /** The gRPC client for a call. Creates a new one when the last dial has failed and the backoff is over. */
   get #ready(): Client {
     if (this.#hasFailed && this.#dials.hasRested) this.#use(this.#open());
-    else if (this.#wouldSkipDetour) {
-      // A server that is shutting down may still answer the last calls, so `#use` must not destroy their session.
-      this.#sessions.delete(this.#client);
-      this.#use(this.#open());
-    }
     return this.#client;
-  }
-
-  /** After a lost connection, gRPC dials its last address again without waiting for the detour's answer. */
-  get #wouldSkipDetour(): boolean {
-    return (
-      this.#options.route.kind === 'detour' &&
-      this.#sessions.has(this.#client) &&
-      this.#client.getChannel().getConnectivityState(false) === IDLE
-    );
   }
 
   #replace(client: Client): void {
@@ -313,9 +318,8 @@ export class GrpcConnection implements Disposable {
   }
 
   #open(): Client {
-    const { dialMs, pingMs, route, security, traffic } = this.#options;
-    const way = wayTo(this.#dial, route);
-    const tls = tlsTo(this.#dial, security);
+    const { dialMs, pingMs, security, traffic } = this.#options;
+    const to = grpcTarget(this.#dial, this.#address, security);
     const options = {
       ...grpcOptions,
       'grpc.keepalive_timeout_ms': pingMs,
@@ -329,10 +333,9 @@ export class GrpcConnection implements Disposable {
         this.#sessions.set(client, session);
         this.#unclosed.add(session.once('close', () => this.#unclosed.delete(session)));
       },
-      ...way.options,
-      ...tls.options,
+      ...to.options,
     };
-    const client: Client = new Client(way.target, tls.credentials, options);
+    const client: Client = new Client(to.target, to.credentials, options);
     return client;
   }
 
@@ -357,18 +360,20 @@ export class GrpcConnection implements Disposable {
     request: MessageShape<I> | null,
   ) {
     this.admit(method, request);
+    const { namespace } = this.#options;
+    const path = rpcPath(method);
     return {
-      path: rpcPath(method),
-      encode: (sent: MessageShape<I>) => asBuffer(toBinary(method.input, sent)),
-      decode: (bytes: Buffer) => answerOf(method.output, plain(bytes), request),
+      path,
+      encode: (sent: MessageShape<I>) => asBuffer(toBinary(method.input, intoNamespace(namespace, sent))),
+      decode: (bytes: Buffer) => answerOf(method.output, outOfNamespace(namespace, path, plain(bytes)), request),
     };
   }
 }
 
 /** The guard of read-only connections: fails with READ_ONLY. It also stops what no caller may send; see `mayDiverge`. */
-export function admit(readOnly: boolean, method: DescMethod, request: Message | null): void {
+export function admit(isReadOnly: () => boolean, method: DescMethod, request: Message | null): void {
   if (!writes(method, request)) return;
-  if (readOnly) throw new Failure('READ_ONLY', { action: method.name });
+  if (isReadOnly()) throw new Failure('READ_ONLY', { action: method.name });
   if (isMessage(request, TxnRequestSchema) && mayDiverge(request))
     throw new Error('This transaction could leave the members with different data.');
 }
@@ -381,25 +386,6 @@ function tried<T>(decode: (bytes: Buffer) => T, bytes: Buffer): T | ServiceError
     const details = `Response message parsing error: ${errorText(error)}`;
     return Object.assign(new Error(details), { code: status.INTERNAL, details, metadata: new Metadata() });
   }
-}
-
-function wayTo(dial: DialTarget, route: Route): { target: string; options: ClientOptions } {
-  if (route.kind === 'detour') return detourTo(dial, route.placeOf);
-  return { target: dial.target, options: {} };
-}
-
-function tlsTo(dial: DialTarget, security: Security) {
-  if (!dial.tls) return { credentials: credentials.createInsecure(), options: {} };
-  const { context, serverName, skipVerify } = security.attempt();
-  return {
-    credentials: withValidServerName(
-      credentials.createFromSecureContext(context, {
-        rejectUnauthorized: !skipVerify,
-        checkServerIdentity: checkServerName,
-      }),
-    ),
-    options: serverName === null ? {} : { 'grpc.ssl_target_name_override': serverName },
-  };
 }
 
 function metadata({ token, needsLeader, maxBytes }: CallFields): Metadata {

@@ -3,6 +3,7 @@ import type { SecureContextOptions } from 'node:tls';
 import * as tls from 'node:tls';
 import type { FailureData } from '@shared/contract/base/failures';
 import type { PemReason } from '@shared/contract/base/reasons';
+import type { Certificates } from '@shared/contract/connections';
 import { errorText, Failure, systemErrorCode } from '../../base/failure';
 import { readRegularSync } from '../../base/files/regular-file';
 import { readPemFile } from './pem';
@@ -16,13 +17,16 @@ export interface CertificateFiles {
   readonly key: string | null;
 }
 
+/** The marks of PKCS #8, and of OpenSSL's older format. */
+const ENCRYPTED = /BEGIN ENCRYPTED PRIVATE KEY|Proc-Type: *4,ENCRYPTED/;
+
 type Part = FailureData<'CERTIFICATE_UNREADABLE'>['part'];
 
 /**
  * Reads and checks the files. They are small, so this blocks the event loop. Fails with CERTIFICATE_UNREADABLE or
- * CERTIFICATE_KEY_MISMATCH before anything is dialled: TLS accepts what this returns.
+ * CERTIFICATE_KEY_MISMATCH before anything is dialled: TLS accepts what this returns. `passphrase` decrypts the key.
  */
-export function readCertificates(files: CertificateFiles): SecureContextOptions {
+export function readCertificates(files: CertificateFiles, passphrase?: string): Certificates {
   const ca = files.ca === null ? {} : { ca: readPem('ca', files.ca, checkAll, (pem) => ({ ca: pem })) };
   const { certificate, key } = files;
   if (certificate === null && key === null) return ca;
@@ -31,10 +35,19 @@ export function readCertificates(files: CertificateFiles): SecureContextOptions 
     throw new Failure('CERTIFICATE_UNREADABLE', { part, path: '', reason: { kind: 'not-chosen' } });
   }
   const cert = readPem('certificate', certificate, checkAll, (pem) => ({ cert: pem }));
-  const secret = readPem('key', key, createPrivateKey, (pem) => ({ key: pem }));
+  const secret = readPem('key', key, createPrivateKey, (pem) => ({ key: pem }), passphrase);
   if (!certificateIn(cert).checkPrivateKey(createPrivateKey(secret)))
     throw new Failure('CERTIFICATE_KEY_MISMATCH', { certificate, key });
   return { ...ca, cert, key: secret };
+}
+
+/** Whether a file holds a key that needs a passphrase. False when it cannot be read. */
+export function isEncryptedKey(path: string): boolean {
+  try {
+    return ENCRYPTED.test(readPemFile(path));
+  } catch {
+    return false;
+  }
 }
 
 /**
@@ -53,6 +66,7 @@ function readPem(
   path: string,
   check: (pem: string) => unknown,
   use: (pem: string) => SecureContextOptions,
+  passphrase?: string,
 ): string {
   const refuse = (reason: PemReason, cause?: unknown) =>
     new Failure('CERTIFICATE_UNREADABLE', { part, path, reason }, { cause });
@@ -61,6 +75,14 @@ function readPem(
     pem = readPemFile(path);
   } catch (error) {
     throw refuse(fileProblem(error), error);
+  }
+  if (part === 'key' && ENCRYPTED.test(pem)) {
+    if (passphrase === undefined) throw refuse({ kind: 'encrypted' });
+    try {
+      pem = createPrivateKey({ key: pem, passphrase }).export({ format: 'pem', type: 'pkcs8' }).toString();
+    } catch (error) {
+      throw refuse({ kind: 'wrong-passphrase' }, error);
+    }
   }
   try {
     check(pem);
@@ -86,7 +108,7 @@ function fileProblem(error: unknown): PemReason {
 }
 
 function pemProblem(part: Part, pem: string): PemReason {
-  if (part === 'key') return { kind: pem.includes('ENCRYPTED') ? 'encrypted' : 'no-key' };
+  if (part === 'key') return { kind: 'no-key' };
   return { kind: certificatesIn(pem).length > 1 ? 'partly' : 'no-certificate' };
 }
 
@@ -104,7 +126,7 @@ function checkAll(pem: string): void {
 }
 
 /** The text of each certificate, from its beginning to the beginning of the next block. */
-function certificatesIn(pem: string): readonly string[] {
+export function certificatesIn(pem: string): readonly string[] {
   return pem.match(/-----BEGIN (X509 |TRUSTED )?CERTIFICATE-----.*?(?=-----BEGIN |$)/gs) ?? [];
 }
 

@@ -3,11 +3,12 @@ import * as net from 'node:net';
 import * as tls from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { OtherServer } from '@shared/contract/base/reasons';
+import type { Address } from '@shared/contract/connections';
 import { errorText } from '../../base/failure';
 import { dialTarget } from '../endpoint';
 import { truncated } from '../../base/bytes/truncate';
 import { lookup } from '../client/dials/lookups';
-import { type HostPort, addressFor, type Route } from '../route';
+import type { Way } from '../way';
 import { checkServerName, serverNameOf } from './server-name';
 
 /** The TLS settings to try a connection with. */
@@ -81,11 +82,11 @@ type Outcome =
 export async function diagnose(
   endpoint: string,
   attempt: TlsAttempt,
-  route: Route,
+  way: Way | undefined,
   tryMs = TRY_MS,
 ): Promise<FailureValue | null> {
   const target = dialTarget(endpoint);
-  const place = await addressFor(route, target);
+  const place = (await way?.addressOf(target)) ?? target.address;
   const plain = (greeting = HTTP_2) => tryPlain(place, greeting, tryMs);
   const secure = (greeting = HTTP_2) => trySecure(place, endpoint, attempt, greeting, tryMs);
   const asTyped = target.tls ? secure : plain;
@@ -193,14 +194,14 @@ function kindOf(bytes: Buffer): OtherServer {
   return /^HTTP\/1/.test(line) ? { kind: 'web', line: truncated(line) } : { kind: 'unknown' };
 }
 
-function tryPlain({ host, port }: HostPort, greeting: Greeting, tryMs: number): Promise<Outcome> {
-  const socket = net.connect({ host, port, lookup });
+function tryPlain(place: Address, greeting: Greeting, tryMs: number): Promise<Outcome> {
+  const socket = net.connect({ ...place, lookup });
   socket.once('connect', () => socket.write(greeting.bytes));
   return outcomeOf(socket, tryMs);
 }
 
 function trySecure(
-  place: HostPort,
+  place: Address,
   endpoint: string,
   attempt: TlsAttempt,
   greeting: Greeting,

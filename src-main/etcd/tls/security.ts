@@ -1,24 +1,27 @@
 import { statSync } from 'node:fs';
-import type { SecureContext, SecureContextOptions } from 'node:tls';
+import type { SecureContext } from 'node:tls';
 import { createSecureContext } from 'node:tls';
 import type { FailureValue } from '@shared/contract/base/failures';
+import type { Certificates } from '@shared/contract/connections';
 import { Failure, isFailure } from '../../base/failure';
-import type { Route } from '../route';
+import type { Way } from '../way';
 import { type CertificateFiles, commonName, readCertificates, systemCas } from './certificates';
 import { diagnose, type TlsAttempt } from './diagnosis';
 import { ALGORITHMS } from './algorithms';
 
 /** How endpoints prove their identity, and how we prove ours. Shared by all channels of a connection. */
 export interface Security {
+  /** Present when the certificates must be fetched or decrypted first: await it before `attempt`. */
+  readonly load?: () => Promise<unknown>;
   /** The TLS settings for a dial to an `https` endpoint. Files that were renewed since the last dial are read again. */
   attempt(): TlsAttempt;
   /** The user that our certificate names to `https` endpoints; null without a certificate. */
   readonly certificateUser: string | null;
   /**
-   * Refines a failure with the exact reason why there is no connection by `route`, if it can be found out; never
+   * Refines a failure with the exact reason why there is no connection by `way`, if it can be found out; never
    * fails. For `tryMs` see `diagnose`.
    */
-  explain(endpoint: string, failure: Failure, route: Route, tryMs?: number): Promise<Failure>;
+  explain(endpoint: string, failure: Failure, way?: Way, tryMs?: number): Promise<Failure>;
 }
 
 export interface TlsSettings extends CertificateFiles {
@@ -43,16 +46,23 @@ const ABOUT_OUR_FILES = ['CLIENT_CERTIFICATE_REFUSED', 'CERTIFICATE_UNTRUSTED'];
 /** The shortest time between the starts of two diagnoses. They never overlap. Milliseconds. */
 const DIAGNOSIS_STANDS_MS = 3000;
 
-/** Reads the certificates. Fails with CERTIFICATE_UNREADABLE or CERTIFICATE_KEY_MISMATCH. */
-export function openSecurity(settings: TlsSettings = systemTls): Security {
-  return new ContextSecurity(settings);
+/**
+ * Gets the certificates from `read`, now and whenever a file of the settings has changed. Fails with CERTIFICATE_UNREADABLE or
+ * CERTIFICATE_KEY_MISMATCH.
+ */
+export function openSecurity(
+  settings: TlsSettings = systemTls,
+  read: () => Certificates = () => readCertificates(settings),
+): Security {
+  return new ContextSecurity(settings, read);
 }
 
 class ContextSecurity implements Security {
   readonly #settings: TlsSettings;
+  readonly #read: () => Certificates;
   /** The `stampOf` the files when they were last read. */
   #stamp: string;
-  #certificates: SecureContextOptions;
+  #certificates: Certificates;
   /** Parsed once, because each failed call asks for it. */
   #user: string | null;
   /** Why the files that have changed since cannot be used. */
@@ -61,10 +71,11 @@ class ContextSecurity implements Security {
   /** By endpoint. */
   readonly #diagnoses = new Map<string, Diagnosis>();
 
-  constructor(settings: TlsSettings) {
+  constructor(settings: TlsSettings, read: () => Certificates) {
+    this.#read = read;
     this.#settings = settings;
     this.#stamp = stampOf(settings);
-    this.#certificates = readCertificates(settings);
+    this.#certificates = read();
     this.#user = userOf(this.#certificates);
   }
 
@@ -74,8 +85,9 @@ class ContextSecurity implements Security {
 
   attempt(): TlsAttempt {
     this.#renew();
-    const { serverName, skipVerify, certificate } = this.#settings;
-    return { context: this.#context, serverName, skipVerify, hasCertificate: certificate !== null };
+    const { serverName, skipVerify } = this.#settings;
+    const hasCertificate = this.#certificates.cert !== undefined;
+    return { context: this.#context, serverName, skipVerify, hasCertificate };
   }
 
   #renew(): void {
@@ -83,7 +95,7 @@ class ContextSecurity implements Security {
     if (stamp === this.#stamp) return;
     this.#stamp = stamp;
     try {
-      this.#certificates = readCertificates(this.#settings);
+      this.#certificates = this.#read();
       this.#user = userOf(this.#certificates);
       this.#made = null;
       this.#renewalFailure = null;
@@ -103,10 +115,10 @@ class ContextSecurity implements Security {
     return this.#made;
   }
 
-  async explain(endpoint: string, failure: Failure, route: Route, tryMs?: number): Promise<Failure> {
+  async explain(endpoint: string, failure: Failure, way?: Way, tryMs?: number): Promise<Failure> {
     if (!isUnclear(failure)) return failure;
     try {
-      const found = await this.#diagnose(endpoint, route, tryMs);
+      const found = await this.#diagnose(endpoint, way, tryMs);
       if (!found) return failure;
       const { code, data } = (ABOUT_OUR_FILES.includes(found.code) && this.#renewalFailure?.value) || found;
       return new Failure(code, data, { cause: failure });
@@ -117,18 +129,18 @@ class ContextSecurity implements Security {
   }
 
   /** Calls fail many times a second, and each diagnosis dials once or twice: one stands for a while. */
-  #diagnose(endpoint: string, route: Route, tryMs?: number): Promise<FailureValue | null> {
+  #diagnose(endpoint: string, way?: Way, tryMs?: number): Promise<FailureValue | null> {
     const now = performance.now();
     const last = this.#diagnoses.get(endpoint);
     if (last && now < last.until) return last.found;
-    const found = diagnose(endpoint, this.attempt(), route, tryMs);
+    const found = diagnose(endpoint, this.attempt(), way, tryMs);
     this.#diagnoses.set(endpoint, { found, until: Infinity });
     return found.finally(() => this.#diagnoses.set(endpoint, { found, until: now + DIAGNOSIS_STANDS_MS }));
   }
 }
 
-function userOf({ cert }: SecureContextOptions): string | null {
-  return typeof cert === 'string' ? commonName(cert) : null;
+function userOf({ cert }: Certificates): string | null {
+  return cert === undefined ? null : commonName(cert);
 }
 
 /** A text that changes when one of the files is written or replaced. */

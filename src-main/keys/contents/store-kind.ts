@@ -1,5 +1,4 @@
 import { prefixEnd } from '@shared/bytes';
-import type { ConnectionSpec } from '@shared/contract/connections';
 import type { StoreKind } from '@shared/contract/contents';
 import { isRefusal } from '../../etcd/calls/grants';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
@@ -23,10 +22,9 @@ const SIGNS = [
 /** The time limit for the v2 API over a fast link. Milliseconds. */
 const V2_ANSWER_MS = 3000;
 
-/** Recognises a store by its content. Reads three values at most; `spec` is used only for an empty etcd before 3.6. */
+/** Recognises a store by its content. Reads three values at most. */
 export async function storeKind(
   client: EtcdClient,
-  spec: () => Promise<ConnectionSpec>,
   signal: AbortSignal,
 ): Promise<StoreKind> {
   let revision = 0n;
@@ -44,7 +42,7 @@ export async function storeKind(
   if (!(await isEmpty(client, revision, signal))) return 'other';
   const { version } = await client.call(Maintenance.method.status, {}, { signal });
   if (!/^3\.[0-5]\./.test(version)) return 'other';
-  return (await hasV2Keys(await spec(), client.limitMs(V2_ANSWER_MS), signal)) ? 'v2' : 'other';
+  return (await hasV2Keys(client, client.limitMs(V2_ANSWER_MS), signal)) ? 'v2' : 'other';
 }
 
 /** A count makes etcd walk all keys, so a store with more writes than this is taken to have some. */

@@ -1,11 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import * as http from 'node:http';
-import { connect, type ConnectionOptions } from 'node:tls';
-import type { ConnectionSpec } from '@shared/contract/connections';
 import { dialTarget } from '../../etcd/endpoint';
-import { lookup } from '../../etcd/client/dials/lookups';
-import { openSecurity, type Security } from '../../etcd/tls/security';
-import { checkServerName, serverNameOf } from '../../etcd/tls/server-name';
+import { openSocket, type Reach } from '../../etcd/socket';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
 const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
@@ -15,29 +11,28 @@ const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';
  * `limitMs`, counts as "no".
  */
 export async function hasV2Keys(
-  { endpoints, tls }: ConnectionSpec,
+  { endpoints, reach }: { readonly endpoints: readonly string[]; readonly reach: Reach },
   limitMs: number,
   signal: AbortSignal,
 ): Promise<boolean> {
-  // One for all endpoints: parsing the system's CAs blocks for about 150 ms.
-  const security = openSecurity(tls ?? undefined);
   setMaxListeners(0, signal);
   const starts = await Promise.all(
-    endpoints.map((endpoint) => startOfRoot(endpoint, security, limitMs, signal)),
+    endpoints.map((endpoint) => startOfRoot(endpoint, reach, limitMs, signal)),
   );
   return starts.some((start) => start.startsWith(WITH_CHILDREN));
 }
 
-function startOfRoot(
+async function startOfRoot(
   endpoint: string,
-  security: Security,
+  reach: Reach,
   limitMs: number,
   signal: AbortSignal,
 ): Promise<string> {
-  const { host, port, tls: isSecure } = dialTarget(endpoint);
-  const options = { host, port, path: '/v2/keys', signal, lookup };
-  const createConnection = () => connect({ host, port, lookup, ...tlsOptions(security, host) });
-  const request = http.get(isSecure ? { ...options, createConnection } : { ...options, agent: false });
+  const target = dialTarget(endpoint);
+  const socket = await openSocket(target, reach, 'http/1.1').catch(() => null);
+  if (!socket) return '';
+  const headers = { host: target.authority };
+  const request = http.get({ path: '/v2/keys', headers, signal, createConnection: () => socket });
   const deadline = setTimeout(() => request.destroy(), limitMs);
   let start = '';
   request.on('response', (answer) =>
@@ -49,14 +44,4 @@ function startOfRoot(
   return new Promise<string>((resolve) => {
     request.on('error', () => resolve(start)).on('close', () => resolve(start));
   }).finally(() => clearTimeout(deadline));
-}
-
-function tlsOptions(security: Security, host: string): ConnectionOptions {
-  const { context, serverName, skipVerify } = security.attempt();
-  return {
-    secureContext: context,
-    rejectUnauthorized: !skipVerify,
-    checkServerIdentity: (_, certificate) => checkServerName(serverName ?? host, certificate),
-    servername: serverNameOf(serverName ?? host),
-  };
 }

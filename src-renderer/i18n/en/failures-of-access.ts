@@ -70,6 +70,14 @@ export default {
     what: 'The password of user “{user}” is no longer available.',
     next: 'Enter it again in the connection’s settings.',
   },
+  SECRET_WITHHELD: {
+    what: 'The saved password was not saved for {hosts}.',
+    next: 'Type it again if you trust these servers.',
+  },
+  PRESET_FAILED: {
+    what: 'The certificates in {folder} cannot be read: {reason}.',
+    next: 'Check the preset and sudo in the connection’s settings, then save it to try again.',
+  },
   AUTH_REQUIRED: {
     what: '{endpoint} requires a user and a password.',
     next: 'Enter them in the settings of a connection to this cluster.',

@@ -15,6 +15,7 @@ import {
   inputReason,
   otherServer,
   pemReason,
+  presetReason,
   shellReason,
 } from './reasons';
 import { writeQuestion } from './writes';
@@ -187,6 +188,10 @@ const single = {
   TOKEN_REFUSED: v.object({ endpoint: v.string(), user: v.string() }),
   /** The password of the connection's user is missing: it was not saved, or its store has lost it. */
   PASSWORD_MISSING: v.object({ user: v.string() }),
+  /** The saved password would go to endpoints that it was not saved for, and the user has not agreed. */
+  SECRET_WITHHELD: v.object({ hosts: v.array(v.string()) }),
+  /** The certificates of a Kubernetes preset could not be read on the SSH host. */
+  PRESET_FAILED: v.object({ folder: v.string(), reason: presetReason }),
   /** The cluster wants a user, and the connection has none. */
   AUTH_REQUIRED: v.object({ endpoint: v.string() }),
   /** The cluster takes the client certificate's common name for the user, and has no user of that name. */

@@ -165,8 +165,9 @@ export const pemReason = v.variant('kind', [
   v.object({ kind: v.literal('missing') }),
   v.object({ kind: v.literal('not-permitted') }),
   v.object({ kind: v.literal('folder') }),
-  /** A key with a passphrase. */
+  /** An encrypted key whose passphrase is not known. */
   v.object({ kind: v.literal('encrypted') }),
+  v.object({ kind: v.literal('wrong-passphrase') }),
   /** One of several certificates cannot be read. */
   v.object({ kind: v.literal('partly') }),
   v.object({ kind: v.literal('no-key') }),
@@ -176,6 +177,21 @@ export const pemReason = v.variant('kind', [
   said,
 ]);
 export type PemReason = v.InferOutput<typeof pemReason>;
+
+/** Why the certificates of a Kubernetes preset could not be read. */
+export const presetReason = v.variant('kind', [
+  /** The user has not agreed to sudo. */
+  v.object({ kind: v.literal('not-agreed') }),
+  /** sudo asks for a password, and none is known. */
+  v.object({ kind: v.literal('password-needed') }),
+  v.object({ kind: v.literal('password-refused') }),
+  /** A file is not there. */
+  v.object({ kind: v.literal('missing') }),
+  /** The files are not a CA, a certificate and its key. */
+  v.object({ kind: v.literal('unusable') }),
+  said,
+]);
+export type PresetReason = v.InferOutput<typeof presetReason>;
 
 /** Why no shell can be started. */
 export const shellReason = v.variant('kind', [

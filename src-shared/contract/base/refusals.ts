@@ -1,4 +1,5 @@
 import type { FailureCode } from './failures';
+import { routeFailures } from './failures-of-routes';
 
 const OF_USER: ReadonlySet<FailureCode> = new Set([
   'AUTH_REQUIRED',
@@ -29,16 +30,24 @@ const OF_ENDPOINT: ReadonlySet<FailureCode> = new Set([
   'CERTIFICATE_KEY_MISMATCH',
   'CLIENT_CERTIFICATE_REQUIRED',
   'CLIENT_CERTIFICATE_REFUSED',
+  'PRESET_FAILED',
 ]);
 
-/** Whether an endpoint takes no call until a person changes the address or the TLS settings. */
+/** The route does not lead to the endpoint now, but may do so again by itself. */
+export const ROUTE_DOWN: ReadonlySet<FailureCode> = new Set([
+  'ROUTE_UNREACHABLE',
+  'ROUTE_TARGET_UNREACHABLE',
+  'ROUTE_PROGRAM_FAILED',
+]);
+
+/** Whether an endpoint takes no call until a person changes the address, the route or the TLS settings. */
 export function isMisconfigured(code: FailureCode): boolean {
-  return OF_ENDPOINT.has(code);
+  return OF_ENDPOINT.has(code) || (code in routeFailures && !ROUTE_DOWN.has(code));
 }
 
-/** Whether the endpoint was reached, but takes no call at all for now. */
+/** Whether the endpoint takes no call at all for now, although nothing says that it is down. */
 export function isUnusable(code: FailureCode): boolean {
-  return code === 'NO_LEADER' || isMisconfigured(code);
+  return code === 'NO_LEADER' || isMisconfigured(code) || ROUTE_DOWN.has(code);
 }
 
 /** Whether a failed call may have cost as much as a successful one. A call that failed in an outage has only waited. */
