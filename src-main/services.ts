@@ -17,7 +17,7 @@ import { launchLookupsWith } from './etcd/client/dials/lookups';
 import { CommandLog } from './etcdctl/command-log';
 import { Jobs } from './jobs/jobs';
 import { UnfinishedJobs } from './jobs/unfinished-jobs';
-import { LocalClients } from './local/local-clients';
+import { ClusterClients } from './local/cluster-clients';
 import { LocalClusters } from './local/local-clusters';
 import { localShells } from './local/shell';
 import { Patterns } from './patterns/patterns';
@@ -101,7 +101,7 @@ export async function openServices(
   const clusters = parts.add(
     await LocalClusters.open({ folder, toolchain, users, refreshMs, launcher, commands, log }),
   );
-  const clients = parts.add(new LocalClients(clusters.state, (cluster) => clusters.observer(cluster), log));
+  const clients = parts.add(new ClusterClients(clusters, log));
   const remotes = parts.add(
     new RemoteConnections({
       dataFolder,
@@ -156,10 +156,10 @@ function appInfo({ host, dataFolder }: ServicesOptions): EngineInfo {
 /** The local clusters as connections. */
 function localConnections(
   clusters: LocalClusters,
-  clients: LocalClients,
+  clients: ClusterClients,
   toolchain: Toolchain,
 ): LocalConnections {
-  const shellFor = localShells(clusters.state, toolchain);
+  const shellFor = localShells(clusters.state, toolchain, (cluster) => clusters.protection(cluster).user);
   return {
     has: (cluster) => clusters.state.value.clusters.some(({ id }) => id === cluster),
     client: (cluster) => clients.client(cluster),

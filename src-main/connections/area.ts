@@ -20,10 +20,7 @@ export function connectionsArea(
       return serveLive(new LiveValue({ kind: 'remote', id: opened.id } as const), signal, opened);
     }),
     test: os.test.handler(({ input: { id, draft }, signal }) =>
-      untilDone(
-        new EndpointTest(remotes.trialOf(id, draft), log),
-        signal,
-      ),
+      untilDone(new EndpointTest(remotes.trialOf(id, draft), log), signal),
     ),
     keepPem: os.keepPem.handler(({ input: { name, content } }) => remotes.keepPem(name, content)),
   };

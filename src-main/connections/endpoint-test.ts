@@ -27,7 +27,7 @@ export interface Trial {
   readonly link: Link;
 }
 
-type Outcome = EndpointReport['outcome'];
+type Outcome = Exclude<EndpointReport['outcome'], { kind: 'asking' }>;
 
 /** The shortest deadline of a call, and the time that a call gets on top of its round trips. Milliseconds. */
 const [MIN_MS, SPARE_MS] = [5000, 1000];
@@ -50,9 +50,13 @@ export class EndpointTest implements Disposable {
     // The endpoints share the certificates, because preparing them blocks the engine for 0.2 s. Each checks the user itself, so
     // that none waits for another that hangs.
     const reach = { security: link.openSecurity(), way: link.way };
-    this.#channels = spec.endpoints.map((each) => new EtcdChannel(each, openCredentials({ ...spec, ...reach })));
+    this.#channels = spec.endpoints.map(
+      (each) => new EtcdChannel(each, openCredentials({ ...spec, ...reach })),
+    );
     void this.#run(spec.endpoints, reach, log)
-      .catch((error: unknown) => this.#channels.forEach((_, at) => this.#report(at, failed(failureOf(error)))))
+      .catch((error: unknown) =>
+        this.#channels.forEach((_, at) => this.#report(at, failed(failureOf(error)))),
+      )
       .then(() => this.#tell({ done: true }));
   }
 
@@ -73,7 +77,8 @@ export class EndpointTest implements Disposable {
     this.#tell({ hops });
     const broken = hops.find(({ failure }) => failure !== null)?.failure;
     if (broken) throw new Failure(broken.code, broken.data);
-    if (endpoints.some(hasTls)) this.#tell({ certificates: ownCertificates(await this.#link.certificates()) });
+    if (endpoints.some(hasTls))
+      this.#tell({ certificates: ownCertificates(await this.#link.certificates()) });
     await Promise.all(
       this.#channels.map(async (channel, at) => {
         const outcome = await ask(channel, log);

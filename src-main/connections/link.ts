@@ -68,7 +68,9 @@ export class Link implements Disposable {
   }
 
   /** What another thread or process needs to use this link. Fails as `certificates` does. */
-  async forHelpers(endpoints: readonly string[]): Promise<Pick<ConnectionSpec, 'localEnds' | 'certificates'>> {
+  async forHelpers(
+    endpoints: readonly string[],
+  ): Promise<Pick<ConnectionSpec, 'localEnds' | 'certificates'>> {
     const certificates = this.holdsKey && (endpoints.some(hasTls) ? await this.certificates() : {});
     const localEnds: Record<string, Address> = {};
     for (const endpoint of endpoints)
@@ -96,7 +98,8 @@ export class Link implements Disposable {
     if (route.kind === 'direct') throw new Failure('ROUTE_NEEDS_SSH', {});
     const secrets = await this.#openSecrets();
     if (this.#ended.signal.aborted) throw new Failure('CANCELLED', { action: 'connect' });
-    if (!this.#route) throw new Failure('ROUTE_UNREACHABLE', { hop: route.kind, reason: { kind: 'no-route-to-host' } }); // PENDING
+    if (!this.#route)
+      throw new Failure('ROUTE_UNREACHABLE', { hop: route.kind, reason: { kind: 'no-route-to-host' } }); // PENDING
     return this.#route;
   }
 

@@ -49,7 +49,8 @@ export class PemFiles {
     return {
       ...record,
       tls: { ...tls, ca: now(tls.ca), certificate: now(tls.certificate), key: now(tls.key) },
-      route: route.kind === 'ssh' ? { ...route, server: host(route.server), jumps: route.jumps.map(host) } : route,
+      route:
+        route.kind === 'ssh' ? { ...route, server: host(route.server), jumps: route.jumps.map(host) } : route,
     };
   }
 
@@ -82,7 +83,9 @@ export class PemFiles {
 /** The certificates and keys that a connection names. */
 export function filesOf({ tls, route }: ConnectionRecord): string[] {
   const hosts = route.kind === 'ssh' ? [...route.jumps, route.server] : [];
-  return [tls.ca, tls.certificate, tls.key, ...hosts.map(({ keyFile }) => keyFile)].filter((path) => path !== null);
+  return [tls.ca, tls.certificate, tls.key, ...hosts.map(({ keyFile }) => keyFile)].filter(
+    (path) => path !== null,
+  );
 }
 
 function namesIn(folder: string): readonly string[] {

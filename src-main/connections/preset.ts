@@ -25,11 +25,16 @@ export async function readPreset(
   // `env` works in every shell, and the C locale keeps the messages in English.
   const run = (sudo: string, input = '') =>
     route.exec(`env LC_ALL=C ${sudo}${presetCommand(kind)}`, { input, signal });
-  const asked = await (sudoPassword === undefined ? run('sudo -n ') : run("sudo -S -p '' ", `${sudoPassword}\n`));
+  const asked = await (sudoPassword === undefined
+    ? run('sudo -n ')
+    : run("sudo -S -p '' ", `${sudoPassword}\n`));
   // A host that is used as root may have no sudo.
   const { code, stdout, stderr } = asked.code === NOT_FOUND ? await run('') : asked;
   if (code !== 0) throw refuse(reasonIn(stderr));
-  const [ca, cert, key] = stdout.toString().split(/^==> .+ <==$/m).slice(1);
+  const [ca, cert, key] = stdout
+    .toString()
+    .split(/^==> .+ <==$/m)
+    .slice(1);
   if (ca === undefined || cert === undefined || key === undefined || !belongTogether(ca, cert, key))
     throw refuse({ kind: 'unusable' });
   return { ca, cert, key };

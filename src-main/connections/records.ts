@@ -39,7 +39,17 @@ export function unsavedRecord(id: string, spec: ConnectionSpec): ConnectionRecor
 }
 
 const path = v.nullable(v.string());
-const lastingColours = ['indigo', 'teal', 'orange', 'magenta', 'green', 'blue', 'violet', 'red', 'grey'] as const;
+const lastingColours = [
+  'indigo',
+  'teal',
+  'orange',
+  'magenta',
+  'green',
+  'blue',
+  'violet',
+  'red',
+  'grey',
+] as const;
 
 /** A connection as the first format had it, whose colours had a gold too much like a leader's. */
 const recordV1 = v.object({
@@ -63,7 +73,7 @@ export const connectionsFormat: FileFormat<StoredConnections> = FileFormat.first
   .next(v.object({ connections: v.array(recordV2) }), ({ connections }) => ({
     connections: connections.map(({ colour, ...rest }) => ({
       ...rest,
-      colour: colour === 'gold' ? 'cyan' : colour,
+      colour: colour === 'gold' ? ('cyan' as const) : colour,
     })),
   }))
   .next(v.object({ connections: v.array(connectionRecord) }), ({ connections }) => ({

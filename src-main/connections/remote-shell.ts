@@ -3,6 +3,7 @@ import { hasTls } from '@shared/contract/connection-spec';
 import { connectionColours, type ConnectionSpec, ROUND_TRIP_MS } from '@shared/contract/connections';
 import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
+import { identityVariables } from '@shared/etcd/variables';
 import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
 import { AdaptiveTimeouts } from '../etcd/adaptive-timeouts';
@@ -61,21 +62,14 @@ export function remoteShell(
   const env = {
     ...(needsApiVersion(etcdctl) && { ETCDCTL_API: '3' }),
     ETCDCTL_ENDPOINTS: wanted.filter(fits).join(','),
-    // Otherwise etcdctl takes a missing CA as "no TLS".
-    ...(secure && { ETCDCTL_INSECURE_TRANSPORT: 'false' }),
-    ...(secure && tls.ca !== null && { ETCDCTL_CACERT: tls.ca }),
-    ...(secure && tls.certificate !== null && { ETCDCTL_CERT: tls.certificate }),
-    ...(secure && tls.key !== null && { ETCDCTL_KEY: tls.key }),
-    ...(secure && tls.skipVerify && { ETCDCTL_INSECURE_SKIP_TLS_VERIFY: 'true' }),
-    ...(user !== null && { ETCDCTL_USER: user.name }),
-    // Passed separately from the name, because etcdctl splits a combined value at the first colon.
-    ...(user !== null && user.password !== null && { ETCDCTL_PASSWORD: user.password }),
+    ...identityVariables({ tls: secure ? tls : null, user }),
   };
   const prompt = {
     name: member === null ? name : `${name}/${member}`,
     colour: connectionColours.indexOf(colour),
   };
   const notes = [...versionNotes(etcdctl, version), ...(secure ? nameNotes(tls) : [])];
+  if (spec.namespace) notes.push({ kind: 'namespace', prefix: spec.namespace });
   if (!wanted.every(fits)) notes.push({ kind: 'onlyTls' });
   return {
     env,

@@ -132,11 +132,18 @@ export class Remote implements Disposable {
       formerSpares: spares.length > 0 ? spares : formerSpares,
     };
     const oldLink = this.#link;
-    if (hasNewSecrets || oldLink.isStuck(before.endpoints) || !isDeepStrictEqual(linkOf(before), linkOf(record))) {
+    if (
+      hasNewSecrets ||
+      oldLink.isStuck(before.endpoints) ||
+      !isDeepStrictEqual(linkOf(before), linkOf(record))
+    ) {
       this.#link = this.#options.link(record);
       void oldLink.dispose();
     }
-    const isSame = password === null && this.#link === oldLink && isDeepStrictEqual(whatConnects(before), whatConnects(record));
+    const isSame =
+      password === null &&
+      this.#link === oldLink &&
+      isDeepStrictEqual(whatConnects(before), whatConnects(record));
     // Only new connections can show that an endpoint no longer leads to several clusters.
     const mayLeadElsewhere =
       this.#lineage.clusterIdentity.isMixed || !isDeepStrictEqual(addressOf(before), addressOf(record));
@@ -164,7 +171,14 @@ export class Remote implements Disposable {
     const { record } = this;
     const { user, tls } = record;
     const spec = specOf(record, () => this.#options.password(record));
-    const credentials = openCredentials({ ...spec, security: this.#link.openSecurity(), way: this.#link.way, isReadOnly: () => this.#options.isReadOnly(this.record), lineage: this.#lineage, traffic: this.#traffic });
+    const credentials = openCredentials({
+      ...spec,
+      security: this.#link.openSecurity(),
+      way: this.#link.way,
+      isReadOnly: () => this.#options.isReadOnly(this.record),
+      lineage: this.#lineage,
+      traffic: this.#traffic,
+    });
     if (user === null && !this.#link.holdsKey)
       this.#renewals ??= onRenewedUser(tls, credentials.security.certificateUser, () => this.#reconnect());
     return credentials;

@@ -22,7 +22,13 @@ import type { Trial } from './endpoint-test';
 import { Link } from './link';
 import type { ObservedMembers } from './observed-members';
 import { filesOf, partsOf, PemFiles } from './pem-files';
-import { type ConnectionRecord, connectionsFormat, passwordName, type StoredConnections, unsavedRecord } from './records';
+import {
+  type ConnectionRecord,
+  connectionsFormat,
+  passwordName,
+  type StoredConnections,
+  unsavedRecord,
+} from './records';
 import { Remote, type RemoteOptions } from './remote';
 import type { Etcdctl } from './etcdctl-choice';
 import { clusterVersion, type ConnectionShell, following, remoteShell } from './remote-shell';
@@ -64,10 +70,13 @@ export class RemoteConnections implements Disposable {
     this.#file = new StoredFile({ path, format: connectionsFormat, what: 'connections', log });
     this.#secrets = new SecretStore(secrets, log);
     this.#pemFiles = new PemFiles(dataFolder);
-    this.#remoteOptions = { password: (record) => this.#password(record),
- link: (record) => new Link(record, () => this.#linkSecrets(record), services),
- isReadOnly: (record) => this.#accessNow(record) === 'read-only',
- intervalMs, log };
+    this.#remoteOptions = {
+      password: (record) => this.#password(record),
+      link: (record) => new Link(record, () => this.#linkSecrets(record), services),
+      isReadOnly: (record) => this.#accessNow(record) === 'read-only',
+      intervalMs,
+      log,
+    };
     for (const record of this.#file.content?.connections ?? []) {
       // A file that was edited by hand may have an ID twice: neither connection may be lost at the next save.
       const id = this.#remotes.has(record.id) ? randomUUID() : record.id;
@@ -121,9 +130,20 @@ export class RemoteConnections implements Disposable {
     const model = like === undefined ? null : this.#getSaved(like).record;
     const own = unsavedRecord(id, spec);
     const names = secretNamesOf(own);
-    const typed = { ...spec.secrets, ...(spec.user && { [passwordName(spec.user.name)]: spec.user.password }) };
+    const typed = {
+      ...spec.secrets,
+      ...(spec.user && { [passwordName(spec.user.name)]: spec.user.password }),
+    };
     checkCertificates({ settings: own, typed });
-    const record = model ? { ...own, name: model.name, access: model.access, namespace: spec.namespace ?? model.namespace, secrets: only(model.secrets, names) } : own;
+    const record = model
+      ? {
+          ...own,
+          name: model.name,
+          access: model.access,
+          namespace: spec.namespace ?? model.namespace,
+          secrets: only(model.secrets, names),
+        }
+      : own;
     this.#secrets.set(id, { ...(model && only(this.#secrets.known(model.id), names)), ...typed });
     const remote = this.#remote(record);
     this.#unsaved.set(id, remote);
@@ -193,7 +213,9 @@ export class RemoteConnections implements Disposable {
       this.#secrets.set(id, { ...this.#secrets.known(id), [passwordName(name)]: password });
       unsaved.change({ ...unsaved.record, user: name }, password);
     } else
-      await this.#inTurn(() => this.#save(id, { ...this.#getSaved(id).record, user: name, password, secrets: {} }));
+      await this.#inTurn(() =>
+        this.#save(id, { ...this.#getSaved(id).record, user: name, password, secrets: {} }),
+      );
   }
 
   remove(id: string): void {
@@ -268,7 +290,9 @@ export class RemoteConnections implements Disposable {
   #put(remote: Remote, replaced: Remote | null): void {
     const others = [...this.#remotes.values()];
     this.#remotes.clear();
-    for (const each of replaced ? others.map((other) => (other === replaced ? remote : other)) : [...others, remote])
+    for (const each of replaced
+      ? others.map((other) => (other === replaced ? remote : other))
+      : [...others, remote])
       this.#remotes.set(each.record.id, each);
     void replaced?.dispose();
   }
@@ -334,7 +358,9 @@ export class RemoteConnections implements Disposable {
     const connections = this.#records().map(({ secrets, ...settings }) => ({
       ...settings,
       hasPassword: this.#hasPassword({ ...settings, secrets }),
-      savedSecrets: secretNamesOf(settings).filter((name) => this.#secrets.has({ ...settings, secrets }, name)),
+      savedSecrets: secretNamesOf(settings).filter((name) =>
+        this.#secrets.has({ ...settings, secrets }, name),
+      ),
     }));
     const problem = this.#file.problem?.value ?? null;
     return { connections, secretsKept: this.#secrets.kept.value, problem };
@@ -344,4 +370,3 @@ export class RemoteConnections implements Disposable {
     this.#state.value = this.#now();
   }
 }
-

@@ -24,7 +24,14 @@ export interface DialTarget {
 export function dialTarget(endpoint: string): DialTarget {
   const [, secure, path] = /^unix(s?):\/\/(\/.+)$/.exec(endpoint) ?? [];
   if (path !== undefined)
-    return { endpoint, address: { path }, tls: secure === 's', host: 'localhost', port: 0, authority: 'localhost' };
+    return {
+      endpoint,
+      address: { path },
+      tls: secure === 's',
+      host: 'localhost',
+      port: 0,
+      authority: 'localhost',
+    };
   const refuse = (reason: InputReason) => new Failure('BAD_INPUT', { field: 'endpoint', reason });
   // URL drops a port that is its scheme's default and does not know etcd's default, so read the port from the
   // text.

@@ -19,7 +19,9 @@ export function wayThrough(localEnds: Readonly<Record<string, Address>>): Way {
     addressOf: ({ endpoint }) => {
       const end = localEnds[endpoint];
       if (end) return Promise.resolve(end);
-      return Promise.reject(new Failure('ENDPOINT_UNREACHABLE', { endpoint, reason: { kind: 'no-route-to-host' } }));
+      return Promise.reject(
+        new Failure('ENDPOINT_UNREACHABLE', { endpoint, reason: { kind: 'no-route-to-host' } }),
+      );
     },
     problem: () => null,
   };

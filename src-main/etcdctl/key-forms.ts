@@ -39,7 +39,12 @@ export function asCurl(
   const body = `'${JSON.stringify({ key: base64(key), value: base64(value), ...leased })}'`;
   // As an argument, other users could read the token in the process table.
   const token = user ? ['-H', '@<(echo "Authorization: $ETCD_TOKEN")'] : [];
-  const call = ['curl', '-sS', ...targetOf(endpoint, tls, localEnds?.[endpoint]).map(quoteWord), ...token].join(' ');
+  const call = [
+    'curl',
+    '-sS',
+    ...targetOf(endpoint, tls, localEnds?.[endpoint]).map(quoteWord),
+    ...token,
+  ].join(' ');
   return body.length <= MAX_ARGUMENT ? `${call} -d ${body}` : `printf %s ${body} | ${call} -d @-`;
 }
 
@@ -53,7 +58,11 @@ export function curlNeeds({
 }
 
 /** The URL, and the options that curl needs to reach it. `localEnd` is where its route begins, while Quorate runs. */
-function targetOf(endpoint: string, tls: ConnectionSpec['tls'], localEnd: Address | undefined): readonly string[] {
+function targetOf(
+  endpoint: string,
+  tls: ConnectionSpec['tls'],
+  localEnd: Address | undefined,
+): readonly string[] {
   const { address, authority, port, tls: isSecure } = dialTarget(endpoint);
   const serverName = isSecure ? tls?.serverName : null;
   const place = localEnd ?? address;

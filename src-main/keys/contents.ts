@@ -17,7 +17,7 @@ import type { Keys } from './keys';
 import type { FolderChildren } from './tree/folder-children';
 
 export interface ContentsNeeds {
-  readonly connections: Pick<Connections, 'client' | 'spec'>;
+  readonly connections: Pick<Connections, 'client'>;
   readonly values: Decoding['values'];
 }
 
@@ -44,7 +44,7 @@ export class Contents {
   /** What kind of store a connection leads to. */
   store(connection: ConnectionRef, signal = never) {
     const { connections } = this.#needs;
-    return storeKind(connections.client(connection), () => connections.spec(connection), signal);
+    return storeKind(connections.client(connection), signal);
   }
 
   /** How many keys of a folder have a lease. */

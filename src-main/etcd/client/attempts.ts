@@ -31,7 +31,12 @@ const MAX_LEARNER_REFUSALS = 5;
 /** A channel whose dial was refused repeats that error for a while; after this time it dials again. Milliseconds. */
 const REDIAL_MS = REFUSED_REST_MS + 60;
 /** How a probe fails when no endpoint answers. */
-const NO_ANSWER: ReadonlySet<string> = new Set(['ENDPOINT_UNREACHABLE', 'DEADLINE_EXCEEDED', 'NO_ENDPOINT', ...ROUTE_DOWN]);
+const NO_ANSWER: ReadonlySet<string> = new Set([
+  'ENDPOINT_UNREACHABLE',
+  'DEADLINE_EXCEEDED',
+  'NO_ENDPOINT',
+  ...ROUTE_DOWN,
+]);
 /** Failures of a member that answers probes but not the call. Unlike an election, they may last, so the pauses grow. */
 const BACKS_OFF: ReadonlySet<string> = new Set(['ETCD_ERROR', 'ENDPOINT_UNREACHABLE', 'NO_LEADER']);
 

@@ -45,7 +45,16 @@ export function openCredentials({
   traffic = new Traffic(),
 }: Identity): Credentials {
   const tokens = user ? new UserTokens(user.name, user.password) : noTokens;
-  return { security, way, isReadOnly, namespace: namespaceOf(namespace), roundTripMs, tokens, lineage, traffic };
+  return {
+    security,
+    way,
+    isReadOnly,
+    namespace: namespaceOf(namespace),
+    roundTripMs,
+    tokens,
+    lineage,
+    traffic,
+  };
 }
 
 /** The bytes of a spec's namespace, which the contract has checked. */

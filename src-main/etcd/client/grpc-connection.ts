@@ -10,14 +10,7 @@ import type {
 } from '@bufbuild/protobuf';
 import { create, isMessage, toBinary } from '@bufbuild/protobuf';
 import type { ClientDuplexStream, ClientReadableStream, ServiceError } from '@grpc/grpc-js';
-import {
-  Client,
-  connectivityState,
-  logVerbosity,
-  Metadata,
-  setLogVerbosity,
-  status,
-} from '@grpc/grpc-js';
+import { Client, connectivityState, logVerbosity, Metadata, setLogVerbosity, status } from '@grpc/grpc-js';
 import type { Address } from '@shared/contract/connections';
 import { asBuffer } from '../../base/bytes/buffer';
 import { enqueueFairly } from '../../base/scheduling/fair-queue';
@@ -38,14 +31,7 @@ import type { Security } from '../tls/security';
 import { answerOf } from './answer';
 import { grpcOptions } from './grpc-options';
 import { grpcTarget } from './grpc-target';
-import {
-  CLOSING_MS,
-  DIAL_MS,
-  MAX_BYTES,
-  ON_DATA,
-  ON_SESSION,
-  patchGrpc,
-} from './grpc-patches';
+import { CLOSING_MS, DIAL_MS, MAX_BYTES, ON_DATA, ON_SESSION, patchGrpc } from './grpc-patches';
 import { FailedDials } from './dials/failed-dials';
 import { replacementFor } from './dials/hung';
 import { leaderStateIn } from './dials/leaderless';
@@ -365,7 +351,8 @@ export class GrpcConnection implements Disposable {
     return {
       path,
       encode: (sent: MessageShape<I>) => asBuffer(toBinary(method.input, intoNamespace(namespace, sent))),
-      decode: (bytes: Buffer) => answerOf(method.output, outOfNamespace(namespace, path, plain(bytes)), request),
+      decode: (bytes: Buffer) =>
+        answerOf(method.output, outOfNamespace(namespace, path, plain(bytes)), request),
     };
   }
 }

@@ -16,7 +16,7 @@ import { admit } from './grpc-connection';
 export function pinnedTo(client: EtcdClient, revision: bigint): EtcdClient {
   function pin<I extends DescMessage>(method: DescMethodUnary<I>, request: MessageInitShape<I>) {
     const message = create(method.input, request);
-    admit(true, method, message);
+    admit(() => true, method, message);
     const isOfNow = isMessage(message, RangeRequestSchema) && message.revision === 0n;
     return isOfNow ? { ...request, revision } : request;
   }

@@ -23,10 +23,7 @@ const SIGNS = [
 const V2_ANSWER_MS = 3000;
 
 /** Recognises a store by its content. Reads three values at most. */
-export async function storeKind(
-  client: EtcdClient,
-  signal: AbortSignal,
-): Promise<StoreKind> {
+export async function storeKind(client: EtcdClient, signal: AbortSignal): Promise<StoreKind> {
   let revision = 0n;
   for (const [prefix, start] of SIGNS) {
     const key = Buffer.from(prefix);
