@@ -1,5 +1,6 @@
 import type { CommandRow } from '@shared/contract/etcdctl';
 import type { Connections } from '../connections/connections';
+import { keyInto } from '../etcd/namespace/ranges';
 import type { Implementer } from '../rpc/implementer';
 import { ListViews } from '../rpc/streams';
 import type { CommandLog } from './command-log';
@@ -23,8 +24,10 @@ export function etcdctlArea({ commands: log, connections }: Needs, os: Implement
       const variables = Object.entries(env).filter(([name]) => name !== 'ETCDCTL_PASSWORD');
       return { variables: Object.fromEntries(variables), etcdctl, notes: [...notes] };
     }),
-    keyAs: os.keyAs.handler(async ({ input: { form, connection, of } }) => {
-      if (form !== 'curl') return { text: form === 'json' ? asJson(of) : asEtcdctl(of), needs: null };
+    keyAs: os.keyAs.handler(async ({ input: { form, connection, of: shown } }) => {
+      if (form === 'json') return { text: asJson(shown), needs: null };
+      const of = { ...shown, key: keyInto(connections.client(connection).namespace, shown.key) };
+      if (form === 'etcdctl') return { text: asEtcdctl(of), needs: null };
       const spec = await connections.specOfAll(connection);
       if (connection.kind !== 'local') return { text: asCurl(of, spec), needs: curlNeeds(spec) };
       // The line takes the first endpoint, so the nodes that run come first.

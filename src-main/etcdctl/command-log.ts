@@ -5,6 +5,7 @@ import type { Disposable } from '../base/lifecycle';
 import { withoutLargeParts } from '../base/bytes/truncate';
 import { Listeners } from '../base/listeners';
 import type { EtcdctlCommand, RecordedAction, Recorder } from '../base/etcdctl/recorder';
+import { withFullKeys } from './full-keys';
 import { masked } from './masked';
 import { bytesOf } from '../base/etcdctl/quote';
 import { type ShellLine, shellLine } from '../base/etcdctl/shell-line';
@@ -36,9 +37,13 @@ export interface CommandLogLimits {
 /** The endpoints that a remote connection has now. */
 type EndpointsOf = (id: string) => string[] | undefined;
 
+/** The namespace of a remote connection; empty for none. */
+type NamespaceOf = (id: string) => Uint8Array;
+
 interface CommandLogOptions {
   readonly limits?: CommandLogLimits;
   readonly endpointsOf?: EndpointsOf;
+  readonly namespaceOf?: NamespaceOf;
 }
 
 const LIMITS: CommandLogLimits = { entries: 2000, bytes: 8 * 1024 * 1024 };
@@ -47,18 +52,21 @@ const LIMITS: CommandLogLimits = { entries: 2000, bytes: 8 * 1024 * 1024 };
 export class CommandLog implements Recorder {
   readonly #limits: CommandLogLimits;
   readonly #endpointsOf: EndpointsOf;
+  readonly #namespaceOf: NamespaceOf;
   readonly #listeners = new Listeners();
   #entries: Entry[] = [];
   #size = 0;
   #next = 0;
 
-  constructor({ limits = LIMITS, endpointsOf = () => undefined }: CommandLogOptions = {}) {
+  constructor({ limits = LIMITS, endpointsOf = () => undefined, namespaceOf = () => new Uint8Array() }: CommandLogOptions = {}) {
     this.#limits = limits;
     this.#endpointsOf = endpointsOf;
+    this.#namespaceOf = namespaceOf;
   }
 
   record(action: RecordedAction, failure: FailureValue | null): void {
-    const { connection, area, command: whole } = unpinned(action);
+    const { connection, area, command: asked } = unpinned(action);
+    const whole = connection.kind === 'remote' ? withFullKeys(this.#namespaceOf(connection.id), asked) : asked;
     const command = withoutLargeParts(whole);
     const line = shellLine(command);
     const entry: Entry = {

@@ -3,11 +3,10 @@ import { MASK } from '@shared/values/secrets';
 import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { maskedStart, NO_KEY } from '../base/secrets/verdict';
 import { bytesOf } from '../base/etcdctl/quote';
+import { LITERAL } from '../base/etcdctl/txn-text';
 
 /** How much of a transaction is read, after masking; a row shows far less. Characters. */
 const MAX_SHOWN = 2000;
-/** A Go string literal, as in the text of a transaction. */
-const LITERAL = /"([^"\\]*(?:\\.[^"\\]*)*)"/g;
 /** The lines of a transaction that have a key and then its value. */
 const HAS_VALUE = /^(?:put|val)/;
 

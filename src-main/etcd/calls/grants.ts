@@ -4,6 +4,7 @@ import type { KeyRange } from '@shared/contract/keys';
 import { Failure } from '../../base/failure';
 import type { EtcdClient } from '../client/client';
 import { MAX_GRANTS_KIB, MAX_REPORTED_RANGES_KIB } from '../limits';
+import { rangesOutOf } from '../namespace/ranges';
 import { type Grants, kibOf, mergeRanges, permittedIn } from '../ranges';
 import { linkedAbort } from '../signals';
 import { rolePermissions } from './roles';
@@ -20,7 +21,7 @@ const MAX_PARTS = 100;
 /**
  * What the roles of a user grant, except for the role root, which lists nothing. Asks for the user and each of their
  * roles; every user may ask for their own. TOO_MANY_GRANTS when they have too many roles, or these too many permissions or
- * too large ones.
+ * too large ones. The ranges are those within the connection's namespace, without its prefix.
  */
 export async function grantsOf(
   client: EtcdClient,
@@ -60,7 +61,8 @@ export async function grantsOf(
     asking.abort();
     void asking.dispose();
   }
-  return { read: mergeRanges(read), write: mergeRanges(write), roles: count };
+  const visible = (ranges: readonly KeyRange[]) => rangesOutOf(client.namespace, mergeRanges(ranges));
+  return { read: visible(read), write: visible(write), roles: count };
 }
 
 /**

@@ -1,3 +1,4 @@
+import { startsWith } from '@shared/bytes';
 import { Failure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { Lease } from '../gen/lease_pb';
@@ -12,8 +13,10 @@ export interface LeaseLife {
   readonly grantedTtl: number;
   /** Whole seconds left. */
   readonly ttl: number;
-  /** Keys attached to the lease; empty unless asked for. */
+  /** Keys attached to the lease, within the connection's namespace; empty unless asked for. */
   readonly keys: readonly Uint8Array[];
+  /** How many more are outside the namespace. */
+  readonly keysOutside?: number;
 }
 
 /** Far longer than etcd grants. Seconds. */
@@ -32,8 +35,15 @@ export async function grantLease(
   return { id: answer.ID, ttl: Number(answer.TTL) };
 }
 
-/** Revokes a lease, which deletes its keys, and returns the revision after that. LEASE_NOT_FOUND. */
+/**
+ * Revokes a lease, which deletes its keys, and returns the revision after that. LEASE_NOT_FOUND. Leases have no namespace, so a
+ * connection with one reads the keys first: LEASE_OUTSIDE_NAMESPACE when some are not its own.
+ */
 export async function revokeLease(client: EtcdClient, id: bigint, options?: CallOptions): Promise<bigint> {
+  if (client.namespace.length > 0) {
+    const { keysOutside: keys = 0 } = await leaseTimeToLive(client, id, { ...options, keys: true });
+    if (keys > 0) throw new Failure('LEASE_OUTSIDE_NAMESPACE', { lease: hexId(id), keys });
+  }
   const { header } = await client.call(Lease.method.leaseRevoke, { ID: id }, options);
   return header?.revision ?? 0n;
 }
@@ -54,7 +64,13 @@ export async function leaseTimeToLive(
   if (ttl < 0 && grantedTtl === 0) throw new Failure('LEASE_NOT_FOUND', { lease: hexId(id) });
   // A leader that has not begun to count reports etcd's value for "no end".
   if (ttl > UNCOUNTED_TTL) throw new Failure('NO_LEADER', { endpoint: '' });
-  return { id, grantedTtl, ttl: Math.max(ttl, 0), keys: answer.keys };
+  return { id, grantedTtl, ttl: Math.max(ttl, 0), ...splitBy(client.namespace, answer.keys) };
+}
+
+function splitBy(namespace: Uint8Array, all: readonly Uint8Array[]): Pick<LeaseLife, 'keys' | 'keysOutside'> {
+  if (namespace.length === 0) return { keys: all };
+  const inside = all.filter((key) => key.length > namespace.length && startsWith(key, namespace));
+  return { keys: inside.map((key) => key.subarray(namespace.length)), keysOutside: all.length - inside.length };
 }
 
 /** The IDs of all leases, as the asked member knows them; since etcd 3.3. */

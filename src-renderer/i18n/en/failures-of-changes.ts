@@ -12,6 +12,10 @@ export default {
     what: 'Nothing was written, because the lease of these keys has ended: {keys}.',
     next: 'Review the change to bring them back without a lease.',
   },
+  LEASE_OUTSIDE_NAMESPACE: {
+    what: 'Lease {lease} was not revoked, because it also holds keys outside this namespace ({keys}).',
+    next: 'Delete your own keys instead, or revoke it on a connection without a namespace.',
+  },
   RANGE_BUSY: {
     what: 'Nothing was written, because other keys between these kept changing.',
     next: 'Try again, or change fewer keys at a time.',

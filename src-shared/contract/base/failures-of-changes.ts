@@ -11,6 +11,8 @@ export const changeFailures = {
   KEYS_COLLIDE: someKeys,
   /** Keys cannot get their lease back, because it has ended. Nothing was written. */
   LEASE_ENDED: someKeys,
+  /** Revoking the lease would delete keys outside the connection's namespace. */
+  LEASE_OUTSIDE_NAMESPACE: v.object({ lease: v.string(), keys: v.number() }),
   /** Other keys between those of a large transaction kept changing, so its guard never held. Nothing was written. */
   RANGE_BUSY: v.object({}),
   /** The previous values of the change are not kept. */
