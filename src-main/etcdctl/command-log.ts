@@ -58,7 +58,11 @@ export class CommandLog implements Recorder {
   #size = 0;
   #next = 0;
 
-  constructor({ limits = LIMITS, endpointsOf = () => undefined, namespaceOf = () => new Uint8Array() }: CommandLogOptions = {}) {
+  constructor({
+    limits = LIMITS,
+    endpointsOf = () => undefined,
+    namespaceOf = () => new Uint8Array(),
+  }: CommandLogOptions = {}) {
     this.#limits = limits;
     this.#endpointsOf = endpointsOf;
     this.#namespaceOf = namespaceOf;
@@ -66,7 +70,8 @@ export class CommandLog implements Recorder {
 
   record(action: RecordedAction, failure: FailureValue | null): void {
     const { connection, area, command: asked } = unpinned(action);
-    const whole = connection.kind === 'remote' ? withFullKeys(this.#namespaceOf(connection.id), asked) : asked;
+    const whole =
+      connection.kind === 'remote' ? withFullKeys(this.#namespaceOf(connection.id), asked) : asked;
     const command = withoutLargeParts(whole);
     const line = shellLine(command);
     const entry: Entry = {

@@ -19,7 +19,11 @@ export function withFullKeys(namespace: Uint8Array, command: EtcdctlCommand): Et
   const key = bytesOf(first);
   const full = keyInto(namespace, key);
   if (flags.includes(FROM_KEY))
-    return { ...command, flags: flags.filter((flag) => flag !== FROM_KEY), args: [full, prefixEnd(namespace)] };
+    return {
+      ...command,
+      flags: flags.filter((flag) => flag !== FROM_KEY),
+      args: [full, prefixEnd(namespace)],
+    };
   if (verb === 'put' || second === undefined) return { ...command, args: [full, ...args.slice(1)] };
   return { ...command, args: [full, rangeInto(namespace, { key, rangeEnd: bytesOf(second) }).rangeEnd] };
 }

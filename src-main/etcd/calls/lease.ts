@@ -70,7 +70,10 @@ export async function leaseTimeToLive(
 function splitBy(namespace: Uint8Array, all: readonly Uint8Array[]): Pick<LeaseLife, 'keys' | 'keysOutside'> {
   if (namespace.length === 0) return { keys: all };
   const inside = all.filter((key) => key.length > namespace.length && startsWith(key, namespace));
-  return { keys: inside.map((key) => key.subarray(namespace.length)), keysOutside: all.length - inside.length };
+  return {
+    keys: inside.map((key) => key.subarray(namespace.length)),
+    keysOutside: all.length - inside.length,
+  };
 }
 
 /** The IDs of all leases, as the asked member knows them; since etcd 3.3. */

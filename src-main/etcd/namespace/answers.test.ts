@@ -11,7 +11,11 @@ test('an answer loses the namespace of each key, and nothing else', () => {
   fc.assert(
     fc.property(bytes(200), fc.array(fc.tuple(bytes(150), bytes(300))), (namespace, pairs) => {
       const answer = (prefix: Uint8Array) => {
-        const kvs = pairs.map(([key, value]) => ({ key: Uint8Array.of(...prefix, ...key), value, lease: 7n }));
+        const kvs = pairs.map(([key, value]) => ({
+          key: Uint8Array.of(...prefix, ...key),
+          value,
+          lease: 7n,
+        }));
         const range = { response: { case: 'responseRange', value: { kvs, more: true, count: 9n } } };
         const deleted = { response: { case: 'responseDeleteRange', value: { prevKvs: kvs } } };
         const nested = { response: { case: 'responseTxn', value: { responses: [deleted, range] } } };

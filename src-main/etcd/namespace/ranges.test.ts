@@ -10,7 +10,9 @@ test.each([
   [['/a', '/app/c'], [['\0', 'c']]],
   [['/other/', '/other0'], []],
 ])('the permission %j shows in a namespace as %j', ([key, rangeEnd], expected) => {
-  const found = rangesOutOf(Buffer.from('/app/'), [{ key: Buffer.from(key), rangeEnd: Buffer.from(rangeEnd) }]);
+  const found = rangesOutOf(Buffer.from('/app/'), [
+    { key: Buffer.from(key), rangeEnd: Buffer.from(rangeEnd) },
+  ]);
   expect(found.map((each) => [each.key, each.rangeEnd].map((part) => Buffer.from(part).toString()))).toEqual(
     expected,
   );
