@@ -12,9 +12,9 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 describe('PEM files that were handed in', () => {
-  it('are sorted by what they hold, not by their names', () => {
-    const ca = new TestCa(folder);
-    const { certificate, key } = ca.issue('named-like-a-ca', { name: 'etcd', hosts: [] });
+  it('are sorted by what they hold, not by their names', async () => {
+    const ca = await TestCa.create(folder);
+    const { certificate, key } = await ca.issue('named-like-a-ca', { name: 'etcd', hosts: [] });
     const text = (path: string) => readFileSync(path, 'utf8');
     expect(partsOf(text(ca.file))).toEqual(['ca']);
     expect(partsOf(text(certificate))).toEqual(['certificate']);
@@ -35,11 +35,11 @@ describe('PEM files that were handed in', () => {
     expect(readdirSync(join(folder, 'certificates')).sort()).toEqual([name, 'my.key']);
   });
 
-  it('are copied as PEM for etcdctl, if they are in another form', () => {
-    const ca = new TestCa(folder);
+  it('are copied as PEM for etcdctl, if they are in another form', async () => {
+    const ca = await TestCa.create(folder);
     const tls = {
       ca: join(folder, 'ca.b64'),
-      ...ca.issue('me', { name: 'me' }),
+      ...(await ca.issue('me', { name: 'me' })),
       serverName: null,
       skipVerify: false,
     };

@@ -53,7 +53,7 @@ function onDisk(): string {
 
 describe('a connection', () => {
   it('gives a copied command the same PEM file as the terminal, for a certificate in another form', async () => {
-    const [{ file }, ca] = [new TestCa(folder), join(folder, 'ca.b64')];
+    const [{ file }, ca] = [await TestCa.create(folder), join(folder, 'ca.b64')];
     writeFileSync(ca, readFileSync(file, 'base64'));
     const remotes = open(weak);
     const id = await remotes.save(null, {

@@ -12,7 +12,7 @@ const store = vi.hoisted((): string[] => []);
 vi.mock('node:tls', async (original) => ({ ...(await original<object>()), getCACertificates: () => store }));
 
 async function downloadFromServerOf(ca: TestCa): Promise<string | null> {
-  const { certificate, key } = ca.issue('mirror', { name: 'mirror', hosts: ['127.0.0.1'] });
+  const { certificate, key } = await ca.issue('mirror', { name: 'mirror', hosts: ['127.0.0.1'] });
   const files = { cert: readFileSync(certificate), key: readFileSync(key) };
   const server = createServer(files, (_, response) => response.end('sums')).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
@@ -25,15 +25,15 @@ async function downloadFromServerOf(ca: TestCa): Promise<string | null> {
 it('a download trusts the CAs of the system and of NODE_EXTRA_CA_CERTS, and no other private one', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-trust-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const caOf = (name: string) => new TestCa(join(folder, name), name);
-  const [company, extra] = [caOf('company'), caOf('extra')];
+  const caOf = (name: string) => TestCa.create(join(folder, name), name);
+  const [company, extra] = [await caOf('company'), await caOf('extra')];
   store.push(readFileSync(company.file, 'utf8'));
   vi.stubEnv('NODE_EXTRA_CA_CERTS', extra.file);
   onTestFinished(() => void vi.unstubAllEnvs());
 
   expect(await downloadFromServerOf(company)).toBe('sums');
   expect(await downloadFromServerOf(extra)).toBe('sums');
-  await expect(downloadFromServerOf(caOf('stranger'))).rejects.toMatchObject({
+  await expect(downloadFromServerOf(await caOf('stranger'))).rejects.toMatchObject({
     data: { reason: { kind: 'untrusted' } },
   });
 });

@@ -15,10 +15,11 @@ it.each([
   ['ECDSA', 'sec1', ecdsa],
   ['ECDSA', 'pkcs8', ecdsa],
   ['Ed25519', 'pkcs8', generateKeyPairSync('ed25519')],
-] as const)('an %s key in %s form is found among other blocks', (_, type, keys) => {
+] as const)('an %s key in %s form is found among other blocks', async (_, type, keys) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-keys-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const files = new TestCa(folder).issue('client', { name: 'ann', keys });
+  const ca = await TestCa.create(folder);
+  const files = await ca.issue('client', { name: 'ann', keys });
   const other = '-----BEGIN EC PARAMETERS-----\nBgUrgQQAIw==\n-----END EC PARAMETERS-----\n';
   const pem = keys.privateKey.export({ type, format: 'pem' }).toString();
   const text = `${other}${pem}${other}`.replaceAll('\n', '\r\n');

@@ -9,7 +9,7 @@ import { pemOf } from './pem';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-pem-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-const pem = readFileSync(new TestCa(folder).file, 'utf8');
+const pem = readFileSync((await TestCa.create(folder)).file, 'utf8');
 const { raw } = new X509Certificate(pem);
 
 it.each([

@@ -291,8 +291,8 @@ it.each(etcdFolders())(
   'a certificate names the user of etcd $version, too, whose keys can be listed',
   async (etcd) => {
     const folder = await mkdtemp(join(tmpdir(), 'quorate-auth-'));
-    const ca = new TestCa(folder);
-    const server = ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
+    const ca = await TestCa.create(folder);
+    const server = await ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
     const [port = 0] = await freePorts(1);
     const cluster = await startCluster({
       folder: etcd.folder,
@@ -307,7 +307,7 @@ it.each(etcdFolders())(
     });
     try {
       await enableAuth(cluster);
-      const tls = { ...systemTls, ca: ca.file, ...ca.issue('alice', { name: 'alice' }) };
+      const tls = { ...systemTls, ca: ca.file, ...(await ca.issue('alice', { name: 'alice' })) };
       const credentials = openCredentials({ user: null, tls });
       const client = new EtcdClient({
         endpoints: [`https://127.0.0.1:${port}`],
@@ -329,7 +329,7 @@ it.each(etcdFolders())(
       const endpoint = `https://127.0.0.1:${port}`;
       const stranger = openCredentials({
         user: null,
-        tls: { ...tls, ...ca.issue('node1', { name: 'node1' }) },
+        tls: { ...tls, ...(await ca.issue('node1', { name: 'node1' })) },
       });
       const unknown = { code: 'CERTIFICATE_USER_UNKNOWN', data: { endpoint, user: 'node1' } };
       const other = new EtcdClient({ endpoints: [endpoint], credentials: stranger, log: silentLog });

@@ -13,7 +13,7 @@ import { TestCa } from '../../support/etcd/certificates';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-mirrors-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-const ca = new TestCa(folder);
+const ca = await TestCa.create(folder);
 const network = { environment: {}, stallMs: 10_000 };
 const { signal } = new AbortController();
 
@@ -25,8 +25,8 @@ beforeEach(() => {
 });
 afterEach(() => void vi.restoreAllMocks());
 
-function identityOf(hosts: readonly string[]) {
-  const files = ca.issue('mirror', { name: 'localhost', hosts });
+async function identityOf(hosts: readonly string[]) {
+  const files = await ca.issue('mirror', { name: 'localhost', hosts });
   return { cert: readFileSync(files.certificate), key: readFileSync(files.key) };
 }
 
@@ -37,7 +37,8 @@ async function urlOf(server: Server): Promise<string> {
 }
 
 it('a mirror needs an alternative name in its certificate', async () => {
-  const mirror = (...hosts: string[]) => urlOf(createServer(identityOf(hosts), (_, out) => out.end('text')));
+  const mirror = async (...hosts: string[]) =>
+    urlOf(createServer(await identityOf(hosts), (_, out) => out.end('text')));
   expect(await downloadText(await mirror('localhost'), network, signal)).toBe('text');
   await expect(downloadText(await mirror(), network, signal)).rejects.toMatchObject({
     code: 'DOWNLOAD_FAILED',

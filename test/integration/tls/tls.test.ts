@@ -28,9 +28,9 @@ let ours: CertificateFiles;
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'quorate-tls-'));
-  ca = new TestCa(join(folder, 'ca'));
-  otherCa = new TestCa(join(folder, 'other'), 'somebody else');
-  ours = ca.issue('ours', { name: 'quorate' });
+  ca = await TestCa.create(join(folder, 'ca'));
+  otherCa = await TestCa.create(join(folder, 'other'), 'somebody else');
+  ours = await ca.issue('ours', { name: 'quorate' });
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 afterEach(disconnect);
@@ -74,7 +74,7 @@ describe.each(etcdFolders())('etcd $version that wants client certificates', ({ 
   let endpoint: string;
 
   beforeAll(async () => {
-    const server = ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1', 'etcd.example'] });
+    const server = await ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1', 'etcd.example'] });
     const flags = ['--client-cert-auth=true', `--trusted-ca-file=${ca.file}`];
     const started = await secureNode(server, { etcd, flags });
     cluster = started.cluster;
@@ -98,8 +98,8 @@ describe.each(etcdFolders())('etcd $version that wants client certificates', ({ 
   });
 
   it('refuses one that somebody else has signed, and one that has expired', async () => {
-    const foreign = otherCa.issue('foreign', { name: 'quorate' });
-    const old = ca.issue('old', { name: 'quorate', until: new Date(Date.now() - 3_600_000) });
+    const foreign = await otherCa.issue('foreign', { name: 'quorate' });
+    const old = await ca.issue('old', { name: 'quorate', until: new Date(Date.now() - 3_600_000) });
     for (const files of [foreign, old]) {
       const client = clientOf(endpoint, { ca: ca.file, ...files });
       await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CLIENT_CERTIFICATE_REFUSED' });
@@ -147,7 +147,7 @@ describe.each(etcdFolders())('etcd $version that wants client certificates', ({ 
 
   it('is refused with the first of its names when it has thousands', async () => {
     const hosts = Array.from({ length: 3000 }, (_, at) => `n${at}.example`);
-    const files = ca.issue('many', { name: 'many', hosts });
+    const files = await ca.issue('many', { name: 'many', hosts });
     const [cert, key] = await Promise.all([readFile(files.certificate), readFile(files.key)]);
     const server = createTlsServer({ cert, key, ALPNProtocols: ['h2'] }).listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -190,7 +190,7 @@ it.each([
   ['expired', { until: new Date(Date.now() - 3_600_000) }],
   ['not-yet-valid', { from: new Date(Date.now() + 3_600_000) }],
 ] as const)('a certificate that is %s is refused as such', async (reason, validity) => {
-  const server = ca.issue(reason, { name: 'etcd', hosts: ['127.0.0.1'], ...validity });
+  const server = await ca.issue(reason, { name: 'etcd', hosts: ['127.0.0.1'], ...validity });
   const { cluster, port } = await secureNode(server);
   try {
     const endpoint = `https://127.0.0.1:${port}`;
@@ -255,7 +255,7 @@ describe('certificate files', () => {
   });
 
   it('that TLS refuses are named with its reason, before anything is dialled', async () => {
-    const weak = ca.issue('weak', {
+    const weak = await ca.issue('weak', {
       name: 'quorate',
       keys: generateKeyPairSync('rsa', { modulusLength: 512 }),
     });
@@ -276,7 +276,7 @@ describe('certificate files', () => {
   });
 
   it('that do not belong together are refused', async () => {
-    const others = ca.issue('others', { name: 'x' });
+    const others = await ca.issue('others', { name: 'x' });
     await expect(open({ certificate: ours.certificate, key: others.key })).rejects.toMatchObject({
       code: 'CERTIFICATE_KEY_MISMATCH',
       data: { certificate: ours.certificate, key: others.key },
@@ -371,7 +371,7 @@ it.each([
 ])(
   'with server name %s, it sends the names %j and still checks the certificate',
   async (serverName, sent) => {
-    const files = ca.issue('elsewhere', { name: 'etcd', hosts: ['10.0.0.9', 'localhost'] });
+    const files = await ca.issue('elsewhere', { name: 'etcd', hosts: ['10.0.0.9', 'localhost'] });
     const names = new Set<string>();
     const server = createTlsServer({
       cert: await readFile(files.certificate),

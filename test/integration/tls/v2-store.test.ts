@@ -16,8 +16,8 @@ it.each([
 ])('the check for v2 keys at a server whose certificate has %s', async (_what, host, serverName, isRead) => {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-v2-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const ca = new TestCa(folder);
-  const files = ca.issue('server', { name: 'etcd', hosts: [host] });
+  const ca = await TestCa.create(folder);
+  const files = await ca.issue('server', { name: 'etcd', hosts: [host] });
   const identity = { cert: await readFile(files.certificate), key: await readFile(files.key) };
   const server = createServer(identity, (_, answer) =>
     answer.end('{"action":"get","node":{"dir":true,"nodes":[{}]}}'),

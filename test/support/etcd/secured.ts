@@ -18,13 +18,13 @@ export interface TlsCluster {
 
 /** Starts a cluster whose certificate is for 127.0.0.1 and etcd.example; all its files are in `folder`. */
 export async function startTlsCluster(folder: string, keys?: KeyPairKeyObjectResult): Promise<TlsCluster> {
-  const ca = new TestCa(folder);
-  const server = ca.issue('server', {
+  const ca = await TestCa.create(folder);
+  const server = await ca.issue('server', {
     name: 'etcd',
     hosts: ['127.0.0.1', 'etcd.example'],
     ...(keys && { keys }),
   });
-  const client = ca.issue('client', { name: 'somebody', ...(keys && { keys }) });
+  const client = await ca.issue('client', { name: 'somebody', ...(keys && { keys }) });
   const notACa = join(folder, 'not-a-ca.pem');
   await writeFile(notACa, 'This is no certificate.\n');
   const [port = 0] = await freePorts(1);
