@@ -100,6 +100,12 @@ describe.each(themes)('the colours of the %s theme', (theme) => {
     expect(filled.filter(([fill, text]) => contrast(colours, fill, text) < 4.5)).toEqual([]);
   });
 
+  it('keep 4.5:1 between the top bar of every connection and its text', () => {
+    const colours = coloursOf(theme);
+    const bars = connections.map((name) => name.replace('connection', 'bar'));
+    expect(bars.filter((bar) => contrast(colours, bar, 'on-bar') < 4.5)).toEqual([]);
+  });
+
   it('keep 4.5:1 between every text and a selected row', () => {
     const colours = withSelection(coloursOf(theme));
     const low = [...inks, ...roles, ...states].flatMap((text) =>

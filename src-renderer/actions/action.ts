@@ -42,11 +42,18 @@ export interface Action<Subject> {
 export interface ActionRules {
   /** The sentence that refuses writes; null when the connection allows them. */
   readonly readOnly: string | null;
+  /** The sentence with which the user's roles refuse a need; null when they allow it. */
+  readonly roles?: (need: Need) => string | null;
 }
 
 /** Why an action is impossible now; null when it is possible. */
-export function disabledReasonOf<S>(action: Action<S>, subject: S, { readOnly }: ActionRules): string | null {
-  return action.writes && readOnly !== null ? readOnly : (action.disabledReason?.(subject) ?? null);
+export function disabledReasonOf<S>(
+  action: Action<S>,
+  subject: S,
+  { readOnly, roles }: ActionRules,
+): string | null {
+  if (action.writes && readOnly !== null) return readOnly;
+  return (action.needs && roles?.(action.needs(subject))) ?? action.disabledReason?.(subject) ?? null;
 }
 
 /** The actions that make sense for a subject, as menu entries. A disabled entry says why. */

@@ -1,6 +1,6 @@
 import { onScopeDispose, type Ref, ref, shallowRef, type ShallowRef } from 'vue';
 import { clearAfterSignIn } from '../connection/saved';
-import { isOtherCluster } from '../rpc/failure';
+import { WriteDeclined, isOtherCluster } from '../rpc/failure';
 import { newSender, type Sender } from '../rpc/wire';
 import { announceConflict, announceFailedWrite, announceFailure, type Write } from '../words/announce';
 
@@ -47,6 +47,7 @@ export function useAttempt({ isOpen = () => true, write }: AttemptOptions = {}):
     try {
       await action();
     } catch (failure) {
+      if (failure instanceof WriteDeclined) return;
       if (isOtherCluster(failure) && !isClosed()) await onOtherCluster?.();
       error.value = failure;
       if (!isClosed()) return;

@@ -1,6 +1,5 @@
 import { hasInjectionContext, inject, type InjectionKey, provide } from 'vue';
-import { t } from '../i18n/text';
-import { useConnection } from '../connection/current';
+import { rolesRefusal, writeRefusal } from '../connection/refusal';
 import type { MenuItem } from '../ui/overlays/menu';
 import { type Action, type ActionRules, commandsOf, disabledReasonOf, menuOf } from './action';
 import type { Command } from './commands';
@@ -26,10 +25,10 @@ export function provideReadOnly(reason: () => string | null): void {
 
 /** Applies the rules of the current connection to `all`. The ids of their commands start with `area`. */
 export function useActions<S>(area: string, all: readonly Action<S>[]): Actions<S> {
-  const connection = useConnection();
   const reason = hasInjectionContext() ? inject(readOnlyKey, null) : null;
   const rules = (): ActionRules => ({
-    readOnly: connection.readOnly ? t('ui.readOnly') : (reason?.() ?? null),
+    readOnly: writeRefusal() ?? reason?.() ?? null,
+    roles: rolesRefusal,
   });
   const find = (id: string) => all.find((action) => action.id === id);
 

@@ -4,9 +4,11 @@ import { toText } from '@shared/bytes';
 import type { Collisions } from '@shared/contract/changes';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { isShortcut } from '../actions/shortcut';
+import UnlockButton from '../connection/UnlockButton.vue';
 import { isSameConnection, nameOf } from '../connection/choice';
 import { connectionName } from '../connection/connection-name';
 import KubernetesWarning from '../connection/KubernetesWarning.vue';
+import { useConnection } from '../connection/current';
 import { isRecognised, recogniseStore } from '../connection/store-kind';
 import { t } from '../i18n/text';
 import UnfinishedJobs from '../jobs/UnfinishedJobs.vue';
@@ -78,6 +80,13 @@ function setCollisions(collisions: Collisions): void {
   if ('collisions' in request.value) planAgain({ ...request.value, collisions });
 }
 
+const all = useConnection();
+const isTargetLocked = computed(() => target.value !== null && all.isReadOnly(target.value));
+// A plan that was made for a locked connection has nothing to write with.
+watch(isTargetLocked, (isLocked) => {
+  if (!isLocked && latest.value?.writing?.kind === 'readOnly') planAgain();
+});
+
 const waiting = computed(() => ({
   planning: plan.planning.value,
   error: plan.error.value,
@@ -89,7 +98,11 @@ const notes = computed(() => [
   ...(ready.value ? caveatsOf(ready.value) : []),
   ...(plan.isChoiceLost.value ? [t('changes.review.choiceLost')] : []),
 ]);
-const refusal = computed(() => ready.value && (review.instead ? whyEmpty : refusalOf)(ready.value));
+const refusal = computed(() => {
+  if (!ready.value) return null;
+  if (review.instead) return whyEmpty(ready.value);
+  return refusalOf(ready.value) ?? (isTargetLocked.value ? t('ui.readOnly') : null);
+});
 /** The last text stays while the engine works out the next one, so that it does not flicker at each click. */
 const writing = computed<string>((last) => (ready.value?.writing ? writingText(ready.value) : (last ?? '')));
 const asksName = computed(
@@ -209,6 +222,7 @@ watch(
         <UiButton @click="closeReview">{{
           t(job || busy || (latest && !hasChanges) ? 'ui.close' : 'ui.cancel')
         }}</UiButton>
+        <UnlockButton v-if="target && hasChanges && !job" :connection="target" />
         <UiButton v-if="wroteNothing" variant="primary" @click="planAgain()">
           {{ t('changes.review.again') }}
         </UiButton>

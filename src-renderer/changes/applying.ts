@@ -4,6 +4,7 @@ import { computed, ref, shallowRef } from 'vue';
 import { useAttempt } from '../actions/attempt';
 import { useJobs } from '../jobs/jobs';
 import { engine } from '../rpc/engine';
+import { asConfirmed } from '../rpc/wire';
 import { closeReview, type Review } from './review';
 import { announceEnd, isComplete } from './undo';
 
@@ -23,7 +24,7 @@ export function useApplying({ onApplied, instead }: Review) {
       if (!isClosed()) closeReview();
       return;
     }
-    const started = await engine.changes.apply({ plan: plan.plan });
+    const started = await engine.changes.apply({ plan: plan.plan }, asConfirmed());
     const timer = setTimeout(() => (slow.value = started.job), SHOWN_AFTER_MS);
     const job = await jobs.endOf('applyChange', started.job);
     clearTimeout(timer);

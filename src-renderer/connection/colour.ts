@@ -6,6 +6,11 @@ export function colourOf(name: ConnectionColour): string {
   return `var(--connection-${connectionColours.indexOf(name)})`;
 }
 
+/** The CSS colour of the top bar of a remote connection: deep enough for `--on-bar` in both themes. */
+export function barColourOf(name: ConnectionColour): string {
+  return `var(--bar-${connectionColours.indexOf(name)})`;
+}
+
 /** The CSS colour of a connection that nobody gave one, such as a local cluster: see `colourNumber`. */
 export function connectionColour(id: string): string {
   return `var(--connection-${colourNumber(id)})`;

@@ -3,6 +3,9 @@ import type { RemoteConnection } from '@shared/contract/connections';
 import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
+import { engine } from '../rpc/engine';
+import { useLiveOf } from '../rpc/live';
+import { useLocks } from './locks';
 import { useClusterFeed } from './local-feed';
 import { chooseConnection, isSameConnection } from './choice';
 import { colourOf, connectionColour } from './colour';
@@ -34,6 +37,7 @@ export type Connection =
 export const useConnection = defineStore('connection', () => {
   const feed = useClusterFeed();
   const remotes = useRemotes();
+  const locks = useLocks();
 
   const connections = computed<readonly Connection[]>(() => [
     ...feed.clusters.map((cluster) => ({
@@ -86,6 +90,17 @@ export const useConnection = defineStore('connection', () => {
     return remotes.told && remotes.problem === null && remotes.error === null;
   }
 
+  /** Whether a connection refuses writes now: it is read-only, and not unlocked. */
+  function isReadOnly(ref: ConnectionRef): boolean {
+    const found = find(ref);
+    return found?.kind === 'remote' && locks.accessOf(found.remote) === 'read-only';
+  }
+
+  const rights = useLiveOf(
+    () => (current.value === null ? null : shown.value),
+    (connection, signal) => engine.guards.rights({ connection }, { signal }),
+  );
+
   return {
     /**
      * null until the connections are known, and when there are none: see `ready`. Stays the same object while
@@ -98,17 +113,17 @@ export const useConnection = defineStore('connection', () => {
     /** The local cluster on display; null for a remote one. */
     cluster: computed(() => (current.value?.kind === 'local' ? current.value.cluster : null)),
     remote: computed(() => (current.value?.kind === 'remote' ? current.value.remote : null)),
-    /**
-     * Whether writes are refused on this connection. Connections cannot be set to read-only yet; all actions
-     * use this rule, and the engine has its own.
-     */
-    readOnly: computed<boolean>(() => false),
+    /** See `isReadOnly`. Controls ask `writeRefusal`, which has the sentence. */
+    readOnly: computed(() => shown.value !== null && isReadOnly(shown.value)),
+    /** What etcd lets the connection's user do; null while that is not known. */
+    rights: computed(() => (rights.state.value?.kind === 'unknown' ? null : rights.state.value)),
     /** Whether all connections are known. */
     ready: computed(() => feed.state !== null && remotes.told),
     connections,
     /** Looks up any connection; undefined for one that is not known. */
     find,
     isRemoved,
+    isReadOnly,
     select,
   };
 });

@@ -1,8 +1,20 @@
 import { t } from '../i18n/text';
 import { useConnection } from './current';
-import type { Need } from './needs';
+import { isMet, type Need } from './needs';
 
 /** Why the current connection would refuse a write, as a sentence; null when it would not, or that is not known. Reactive. */
-export function writeRefusal(_need?: Need): string | null {
-  return useConnection().readOnly ? t('ui.readOnly') : null;
+export function writeRefusal(need?: Need): string | null {
+  if (useConnection().readOnly) return t('ui.readOnly');
+  return need ? rolesRefusal(need) : null;
+}
+
+/** As `writeRefusal`, but only for the roles of the connection's user. */
+export function rolesRefusal(need: Need): string | null {
+  const { rights } = useConnection();
+  if (rights?.kind !== 'limited') return null;
+  const { user, write } = rights;
+  if (need.kind === 'root') return t('guards.refusal.root', { user });
+  if (write === null || isMet(need, write)) return null;
+  if (need.kind === 'writeSome') return t('guards.refusal.some', { user });
+  return t(need.range.rangeEnd.length === 0 ? 'guards.refusal.key' : 'guards.refusal.range', { user });
 }

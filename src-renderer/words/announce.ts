@@ -1,12 +1,13 @@
 import { errorDetails, failureSentence } from '../i18n/failure-text';
 import { t, type TextsIn } from '../i18n/text';
-import { failureOf } from '../rpc/failure';
+import { WriteDeclined, failureOf } from '../rpc/failure';
 import { copyText } from '../ui/clipboard';
 import { showToast } from '../ui/overlays/toast';
 import { shortened } from './format';
 
-/** Shows a failed action as a toast; what nobody expected brings its details, to be copied. `title` says what failed. */
+/** Shows a failed action as a toast; what nobody expected brings its details, to be copied. `title` says what failed. A write that the user declined is no failure. */
 export function announceFailure(error: unknown, title = t('ui.failed')): void {
+  if (error instanceof WriteDeclined) return;
   showToast({
     tone: 'danger',
     title,

@@ -253,8 +253,7 @@ describe('a connection made in the window', () => {
     expect(await keys.rows()).toEqual(['/, folder, 1 key', '/alice/, folder, 1 key', '/alice/one']);
 
     const dialog = await keys.openNew({ key: '/bob/two', value: 'not hers' });
-    await keys.submitNew();
-    await keys.newSaying('Key', 'User “alice” is not allowed to').waitFor();
+    await keys.newSaying('Key', 'The roles of the user alice do not allow writing this key.').waitFor();
     expect(await dialog.getByRole('combobox', { name: 'Key', exact: true }).inputValue()).toBe('/bob/two');
     await keys.typeNew({ key: '/alice/two' });
     await keys.submitNew();

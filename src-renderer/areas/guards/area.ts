@@ -1,8 +1,4 @@
-import { Square } from '@lucide/vue';
 import type { Area } from '../../navigation/area';
-import GuardsArea from './GuardsArea.vue';
+import GuardDialogs from './GuardDialogs.vue';
 
-export const guardsArea: Area = {
-  id: 'guards',
-  view: { place: 'rail', title: 'guards.title', icon: Square, component: GuardsArea },
-};
+export const guardsArea: Area = { id: 'guards', always: GuardDialogs };

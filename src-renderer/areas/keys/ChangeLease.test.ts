@@ -1,10 +1,12 @@
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
+import { asConfirmed } from '../../rpc/wire';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import ChangeLease from './ChangeLease.vue';
 
+vi.mock('../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 
@@ -54,7 +56,7 @@ it('shows the lease of a key, and attaches the key to another with exactly the v
       lease: { kind: 'lease', id: '7c' },
       guard: { kind: 'unchanged', createRevision: '2', modRevision: '2', version: '1', value: key.value },
     },
-    anySender,
+    asConfirmed(anySender),
   );
   expect(isOpen()).toBe(false);
 });
@@ -70,7 +72,7 @@ it('keeps a value that somebody else wrote in the meantime', async () => {
   await submit('');
   expect(put).toHaveBeenLastCalledWith(
     expect.objectContaining({ value: theirs.value, lease: { kind: 'none' } }),
-    anySender,
+    asConfirmed(anySender),
   );
   expect(isOpen()).toBe(false);
 });

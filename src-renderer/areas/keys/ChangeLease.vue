@@ -5,6 +5,7 @@ import type { KeyValue, LeaseChoice } from '@shared/contract/keys';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import { announceChange } from '../../changes/undo';
+import ClusterLine from '../../connection/ClusterLine.vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
@@ -12,6 +13,7 @@ import WriteCancel from '../../members/WriteCancel.vue';
 import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
 import { failureOf } from '../../rpc/failure';
+import { asConfirmed } from '../../rpc/wire';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { showToast } from '../../ui/overlays/toast';
@@ -74,9 +76,10 @@ function closeAsGone(): void {
 
 /** Each try grants its own lease, so that the key gets the whole time. */
 async function attachToNew(seconds: number): Promise<void> {
-  const { id } = await engine.leases.grant({ connection, ttl: seconds, id: null }, sender);
+  const { id } = await engine.leases.grant({ connection, ttl: seconds, id: null }, asConfirmed(sender));
   // If this fails, the empty lease runs out by itself.
-  const takeBack = () => engine.leases.revoke({ connection, id, confirmed: 0 }).catch(() => undefined);
+  const takeBack = () =>
+    engine.leases.revoke({ connection, id, confirmed: 0 }, asConfirmed()).catch(() => undefined);
   try {
     if (!(await attach({ kind: 'lease', id }))) void takeBack();
   } catch (failure) {
@@ -91,7 +94,7 @@ async function attach(to: LeaseChoice): Promise<boolean> {
   const { key, value } = current.value;
   const result = await engine.keys.put(
     { connection, key, value, lease: to, guard: guardOf(current.value) },
-    sender,
+    asConfirmed(sender),
   );
   if (result.kind === 'conflict' && result.current) {
     conflicted(toText(key));
@@ -112,6 +115,7 @@ async function attach(to: LeaseChoice): Promise<boolean> {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="t('keys.changeLease.title')">
     <form :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
+      <ClusterLine :connection="connection" />
       <KubernetesWarning :connection="connection" />
       <p class="max-h-32 overflow-y-auto font-mono text-xs break-all select-text">
         <KeyText :text="toText(of.key)" />

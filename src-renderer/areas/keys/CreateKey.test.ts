@@ -10,6 +10,8 @@ import { toasts } from '../../ui/overlays/toast';
 import { undecoded, withoutFormats } from '../../values/decoded.fixture';
 import CreateKey from './CreateKey.vue';
 
+vi.mock('../../connection/current', () => ({ useConnection: () => ({ isRemoved: () => false }) }));
+vi.mock('../../connection/UnlockButton.vue', () => ({ default: () => null }));
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 

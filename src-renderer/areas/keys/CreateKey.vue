@@ -6,6 +6,9 @@ import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { announceChange } from '../../changes/undo';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
+import UnlockButton from '../../connection/UnlockButton.vue';
+import { toWriteKey } from '../../connection/needs';
+import { rolesRefusal, writeRefusal } from '../../connection/refusal';
 import { clearAfterSignIn } from '../../connection/saved';
 import { failureSentence } from '../../i18n/failure-text';
 import KeyInput from '../../connection/KeyInput.vue';
@@ -35,7 +38,7 @@ import {
 import { draftWith, inMode, shownOf } from './drafts/drafts';
 import { useLeaseField } from './lease/lease-field';
 import { engine } from '../../rpc/engine';
-import { isOtherCluster } from '../../rpc/failure';
+import { WriteDeclined, isOtherCluster } from '../../rpc/failure';
 import { useLiveOf } from '../../rpc/live';
 import { newSender } from '../../rpc/wire';
 import { problemIn } from './pane/value-check';
@@ -167,6 +170,9 @@ const failure = computed(() =>
     ? { field: fieldOfFailure(failed.value.error), error: failed.value.error }
     : null,
 );
+const keyRefusal = computed(() =>
+  parsed.value.ok && parsed.value.bytes.length > 0 ? rolesRefusal(toWriteKey(parsed.value.bytes)) : null,
+);
 function errorOf(field: CreateField): string | null {
   if (failure.value?.field === field) return failureSentence(failure.value.error);
   if (field === 'key') {
@@ -218,6 +224,7 @@ async function submit(): Promise<void> {
     // A user who has left the dialog is working on something else by now.
     if (!isLeft()) openExisting(key.bytes);
   } catch (error) {
+    if (error instanceof WriteDeclined) return;
     failed.value = { error, sent };
     // The user is told, and may want it there.
     if (isOtherCluster(error)) shownCluster.value = status.state.value?.clusterId;
@@ -252,7 +259,7 @@ function openExisting(key: Uint8Array): void {
       <UiField
         v-slot="field"
         :label="t('keys.create.key')"
-        :hint="t('keys.create.keyHint')"
+        :hint="keyRefusal ?? t('keys.create.keyHint')"
         :error="errors.key"
       >
         <KeyInput
@@ -319,9 +326,15 @@ function openExisting(key: Uint8Array): void {
     </form>
     <template #footer>
       <WriteCancel :sender="sender" :sent="busy" @leave="leave" />
-      <UiButton variant="primary" type="submit" :form="form" :busy="busy">{{
-        t(isDoubted ? 'keys.invalid.create' : 'keys.create.submit')
-      }}</UiButton>
+      <UnlockButton :connection="connection" />
+      <UiButton
+        variant="primary"
+        type="submit"
+        :form="form"
+        :busy="busy"
+        :refusal="writeRefusal() ?? keyRefusal"
+        >{{ t(isDoubted ? 'keys.invalid.create' : 'keys.create.submit') }}</UiButton
+      >
     </template>
   </UiDialog>
 </template>

@@ -2,6 +2,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia } from 'pinia';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { asConfirmed } from '../../rpc/wire';
 import { toasts } from '../../ui/overlays/toast';
 import type { Job, JobOf } from '@shared/contract/jobs';
 import { anySender, answerAlways, fakeEngine } from '../../rpc/fake-engine.fixture';
@@ -9,6 +10,7 @@ import { fakeLive } from '../../rpc/fake-live.fixture';
 import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import DeleteFolder from './DeleteFolder.vue';
 
+vi.mock('../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../members/members', () => ({ useMembers: () => ({ state: null }) }));
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null, waiting: [] }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -63,7 +65,7 @@ describe('the deletion of a folder', () => {
     const confirmed = { count: 42, revision: '1204' };
     expect(calls.removePrefix).toHaveBeenCalledExactlyOnceWith(
       { connection, prefix, keepsValues: true, confirmed },
-      anySender,
+      asConfirmed(anySender),
     );
     expect(removed).toHaveBeenCalledExactlyOnceWith(prefix);
     expect(wrapper.find('[role="dialog"]').exists()).toBe(false);
@@ -163,13 +165,16 @@ describe('the deletion of a folder', () => {
     await wrapper.get('input').setValue('/app/');
     await submit();
     const confirmed = { count: 151, revision: '1300' };
-    expect(calls.removePrefixInBatches).toHaveBeenLastCalledWith({
-      connection,
-      prefix,
-      keepsValues: true,
-      confirmed,
-      scope: 'existing',
-    });
+    expect(calls.removePrefixInBatches).toHaveBeenLastCalledWith(
+      {
+        connection,
+        prefix,
+        keepsValues: true,
+        confirmed,
+        scope: 'existing',
+      },
+      asConfirmed(),
+    );
   });
 
   it('counts again when another cluster answers than the one that was counted', async () => {
@@ -199,7 +204,10 @@ describe('the deletion of a folder', () => {
     await radios[1]?.trigger('click');
     expect(button('Delete everything')).toBeDefined();
     await submit();
-    expect(calls.removePrefixInBatches).toHaveBeenLastCalledWith(expect.objectContaining({ scope: 'all' }));
+    expect(calls.removePrefixInBatches).toHaveBeenLastCalledWith(
+      expect.objectContaining({ scope: 'all' }),
+      asConfirmed(),
+    );
   });
 
   it('that is only partly permitted is deleted in the permitted ranges, when that is chosen', async () => {
@@ -230,7 +238,7 @@ describe('the deletion of a folder', () => {
     const confirmed = { count: 7, revision: '1300' };
     expect(calls.removePrefix).toHaveBeenLastCalledWith(
       { connection, prefix, within, keepsValues: true, confirmed },
-      anySender,
+      asConfirmed(anySender),
     );
     expect(toasts.value.at(-1)?.text).toBe('In the permitted ranges of /app/, at revision 1,305');
   });
@@ -323,7 +331,7 @@ describe('the deletion of a folder', () => {
     const confirmed = { count: 7, revision: '1300' };
     expect(calls.removePrefix).toHaveBeenLastCalledWith(
       { connection, prefix, within: [part], keepsValues: true, confirmed },
-      anySender,
+      asConfirmed(anySender),
     );
   });
 

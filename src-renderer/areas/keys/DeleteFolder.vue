@@ -4,12 +4,14 @@ import { type Counted, type KeyRange, MAX_CHECKED_KEYS, prefixRemovalScope } fro
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, ref, shallowRef, useId, useTemplateRef, watch } from 'vue';
 import { announceChange } from '../../changes/undo';
+import ClusterLine from '../../connection/ClusterLine.vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { partsFor, rangeText } from '../../i18n/range-text';
 import { t } from '../../i18n/text';
 import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
 import JobProgress from '../../jobs/JobProgress.vue';
 import { troubleOf } from '../../jobs/words';
+import { asConfirmed } from '../../rpc/wire';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -133,7 +135,7 @@ function takeCheck(fits: boolean): void {
   if (goesOn) void confirm();
 }
 async function remove(confirmed: Counted): Promise<void> {
-  const result = await engine.keys.removePrefix({ connection, ...removal(), confirmed }, sender);
+  const result = await engine.keys.removePrefix({ connection, ...removal(), confirmed }, asConfirmed(sender));
   if (result.kind === 'changed') {
     conflicted(name);
     counted.value = result;
@@ -222,6 +224,7 @@ watch(
       <p v-if="!ended" class="text-xs text-ink-faint">{{ t('keys.removeFolder.background') }}</p>
     </div>
     <form v-else :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <ClusterLine :connection="connection" />
       <p
         class="max-h-32 overflow-y-auto rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text"
       >

@@ -8,6 +8,7 @@ import DeleteKey from './DeleteKey.vue';
 import { typed } from './drafts/drafts';
 import { useKeys } from './view/store';
 
+vi.mock('../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 fakeLive(fakeEngine.jobs.watch);
 fakeLive(fakeEngine.local.watch);

@@ -5,8 +5,10 @@ import { leaseText } from '@shared/lease-id';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
 import { announceChange } from '../../changes/undo';
+import ClusterLine from '../../connection/ClusterLine.vue';
 import KubernetesWarning from '../../connection/KubernetesWarning.vue';
 import { t } from '../../i18n/text';
+import { asConfirmed } from '../../rpc/wire';
 import KeyText from '../../values/KeyText.vue';
 import { withMarks } from '../../values/key-text';
 import UiBanner from '../../ui/UiBanner.vue';
@@ -64,7 +66,10 @@ async function confirm(): Promise<void> {
   if (!current.value) return;
   await attempt(async () => {
     const given = keys.draftOf(connection, path);
-    const result = await engine.keys.remove({ connection, key: path, guard: guardOf(current.value) }, sender);
+    const result = await engine.keys.remove(
+      { connection, key: path, guard: guardOf(current.value) },
+      asConfirmed(sender),
+    );
     if (result.kind === 'conflict') {
       conflicted(name);
       current.value = result.current;
@@ -96,6 +101,7 @@ function forget(): void {
     :description="t('keys.remove.text')"
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <ClusterLine :connection="connection" />
       <KubernetesWarning :connection="connection" />
       <div class="rounded-md border border-line bg-sunken px-2 py-1.5">
         <p class="max-h-32 overflow-y-auto font-mono text-xs break-all select-text">

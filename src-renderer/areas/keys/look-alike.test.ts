@@ -12,6 +12,7 @@ import KeyPane from './pane/KeyPane.vue';
 import KeyTreeRow from './tree/KeyTreeRow.vue';
 
 withoutFormats();
+vi.mock('../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 fakeLive(fakeEngine.jobs.watch);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);

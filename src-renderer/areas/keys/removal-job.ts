@@ -9,6 +9,7 @@ import { isSameConnection } from '../../connection/choice';
 import { useJobs } from '../../jobs/jobs';
 import { titleOf } from '../../jobs/words';
 import { engine } from '../../rpc/engine';
+import { asConfirmed } from '../../rpc/wire';
 
 interface RemovalJob {
   /** The job, from its start until it is dismissed or forgotten; null when there is none. */
@@ -61,7 +62,7 @@ export function useRemovalJob(connection: ConnectionRef, prefix: Uint8Array): Re
     job,
     starting: computed(() => shown.value !== null && job.value === null),
     async start(wanted) {
-      const started = await engine.keys.removePrefixInBatches({ connection, ...wanted });
+      const started = await engine.keys.removePrefixInBatches({ connection, ...wanted }, asConfirmed());
       shown.value = started.job;
       toasts.follow(started.job);
     },

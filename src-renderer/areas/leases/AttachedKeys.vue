@@ -4,6 +4,8 @@ import { leaseText } from '@shared/lease-id';
 import type { AttachedKey, AttachedQuery } from '@shared/contract/leases';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
+import { toWriteIn } from '../../connection/needs';
+import { writeRefusal } from '../../connection/refusal';
 import { t } from '../../i18n/text';
 import { useStoppedCluster } from '../../members/stopped';
 import { engine } from '../../rpc/engine';
@@ -43,6 +45,7 @@ const stopped = useStoppedCluster();
       {{ t('leases.keys.title') }}
       <span v-if="version > 0" class="font-normal text-ink-faint">{{ formatNumber(length) }}</span>
       <PlaceLink
+        v-if="writeRefusal(toWriteIn()) === null"
         area="keys"
         :parts="{ 'new-with-lease': leaseText(lease) }"
         :title="t('leases.keys.newHint')"

@@ -10,7 +10,7 @@ import GrantLease from './GrantLease.vue';
 const keepAlive = vi.hoisted(() => vi.fn());
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
-vi.mock('./store', () => ({ useLeases: () => ({ keepAlive }) }));
+vi.mock('./store', () => ({ useLeases: () => ({ keepGrantedAlive: keepAlive }) }));
 
 enableAutoUnmount(afterEach);
 

@@ -89,7 +89,7 @@ async function submit(): Promise<void> {
     const [at, isKept] = [connection, keep.value];
     const clearSent = forms.clearLater(formName);
     const granted = await engine.leases.grant({ connection: at, ttl: seconds, id: wanted }, sender);
-    const isLeftAlone = isKept && !(await leases.keepAlive(granted.id, at));
+    const isLeftAlone = isKept && !(await leases.keepGrantedAlive(granted.id, at));
     const lengthened =
       granted.ttl === seconds ? undefined : t('leases.grant.lengthened', { time: formatSeconds(seconds) });
     open.value = false;

@@ -4,6 +4,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isAccessDenied } from '@shared/contract/base/refusals';
 import type { LeaseRow } from '@shared/contract/leases';
 import { computed, nextTick, ref, useTemplateRef } from 'vue';
+import { writeRefusal } from '../../connection/refusal';
 import StoppedCluster from '../../members/StoppedCluster.vue';
 import { useReadDelay } from '../../members/lost-quorum';
 import { useLastingFailure } from '../../members/lasting-failure';
@@ -65,6 +66,7 @@ registerCommands(() => {
       group,
       title: t('leases.command.grant'),
       shortcut: 'Mod+G',
+      disabledReason: writeRefusal,
       run: () => (granting.value = true),
     },
     {
@@ -174,7 +176,9 @@ function closeDetails(): void {
           :text="t('leases.empty.noneText')"
         >
           <template #actions>
-            <UiButton variant="primary" @click="granting = true">{{ t('leases.grant.open') }}</UiButton>
+            <UiButton variant="primary" :refusal="writeRefusal()" @click="granting = true">{{
+              t('leases.grant.open')
+            }}</UiButton>
           </template>
         </UiEmpty>
         <p

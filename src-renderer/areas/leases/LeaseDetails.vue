@@ -107,7 +107,7 @@ const keepAliveWords = computed(() => {
         <UiButton
           :icon="RotateCw"
           :busy="leases.busy('renew', lease)"
-          :disabled="actions.disabledReason('once', subject) !== null"
+          :refusal="actions.disabledReason('once', subject)"
           @click="actions.run('once', subject)"
           >{{ t('leases.action.once') }}</UiButton
         >
@@ -115,14 +115,14 @@ const keepAliveWords = computed(() => {
           :icon="kept ? Square : HeartPulse"
           :busy="leases.busy('keep', lease)"
           :aria-pressed="kept"
+          :refusal="actions.disabledReason(kept ? 'stop' : 'keep', subject)"
           @click="actions.run(kept ? 'stop' : 'keep', subject)"
           >{{ t(kept ? 'leases.action.stop' : 'leases.action.keep') }}</UiButton
         >
         <UiButton
           class="destroys"
           :icon="Trash2"
-          :disabled="actions.disabledReason('revoke', subject) !== null"
-          :title="actions.disabledReason('revoke', subject) ?? undefined"
+          :refusal="actions.disabledReason('revoke', subject)"
           @click="actions.run('revoke', subject)"
           >{{ t('leases.action.revoke') }}</UiButton
         >

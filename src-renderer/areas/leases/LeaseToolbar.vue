@@ -3,6 +3,7 @@ import { Clock, Plus, Trash2 } from '@lucide/vue';
 import { MAX_LEASES } from '@shared/contract/leases';
 import { computed, useTemplateRef } from 'vue';
 import type { Actions } from '../../actions/use-actions';
+import { writeRefusal } from '../../connection/refusal';
 import { failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import UiBadge from '../../ui/UiBadge.vue';
@@ -86,6 +87,8 @@ const doubt = computed(() => {
       @click="actions.run('revokeShown', length)"
       >{{ t('leases.revokeShown.open') }}</UiButton
     >
-    <UiButton variant="primary" :icon="Plus" @click="emit('grant')">{{ t('leases.grant.open') }}</UiButton>
+    <UiButton variant="primary" :icon="Plus" :refusal="writeRefusal()" @click="emit('grant')">{{
+      t('leases.grant.open')
+    }}</UiButton>
   </div>
 </template>

@@ -11,6 +11,7 @@ import { anySender, fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
 import { sampleCluster, sampleMembers, sampleRow, unreachable } from '../../members/sample';
+import { asConfirmed } from '../../rpc/wire';
 import type { copyText } from '../../ui/clipboard';
 import type { showToast } from '../../ui/overlays/toast';
 import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
@@ -36,6 +37,7 @@ const shown = reactive<StorePart<typeof useConnection, 'ref' | 'ready' | 'cluste
   cluster: null,
 });
 
+vi.mock('../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../members/held-writes', () => ({ useHeldWrites: () => ({ of: () => null }) }));
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
@@ -394,7 +396,10 @@ describe('the end of a lease', () => {
     expect(view.find('[role=dialog]').text()).toContain('3 keys are deleted with it');
     expect(isReady(view)).toBe(true);
     await submit(view);
-    expect(calls.revoke).toHaveBeenCalledWith({ connection: shown.ref, id: '7b', confirmed: 3 }, anySender);
+    expect(calls.revoke).toHaveBeenCalledWith(
+      { connection: shown.ref, id: '7b', confirmed: 3 },
+      asConfirmed(anySender),
+    );
     expect(view.find('[role=dialog]').exists()).toBe(false);
   });
 
@@ -419,7 +424,7 @@ describe('the end of a lease', () => {
     await submit(view);
     expect(calls.revoke).toHaveBeenLastCalledWith(
       { connection: shown.ref, id: '7b', confirmed: 5 },
-      anySender,
+      asConfirmed(anySender),
     );
   });
 
@@ -430,7 +435,7 @@ describe('the end of a lease', () => {
       await submit(view);
       expect(calls.revoke).toHaveBeenLastCalledWith(
         expect.objectContaining({ confirmed, clusterId: 'c1' }),
-        anySender,
+        asConfirmed(anySender),
       );
     }
   });

@@ -6,6 +6,7 @@ import { computed, reactive, ref } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
+import { asConfirmed } from '../../rpc/wire';
 import { announceFailure, copyAnnounced } from '../../words/announce';
 import { useConnection } from '../../connection/current';
 import { useLostQuorum } from '../../members/lost-quorum';
@@ -98,9 +99,10 @@ export const useLeases = defineStore('leases', () => {
     /** Whether an action of this name (`renew`, `keep`) is running on that lease. */
     busy: (name: string, id: string) => underWay.has(`${name} ${id}`),
     keepAliveOnce: (id: string) => onLease('renew', id, (lease) => engine.leases.keepAliveOnce(lease)),
-    /** `at` defaults to the connection that is shown. */
-    keepAlive: (id: string, at?: ConnectionRef) =>
-      onLease('keep', id, (lease) => engine.leases.keepAlive(lease), at),
+    keepAlive: (id: string) => onLease('keep', id, (lease) => engine.leases.keepAlive(lease)),
+    /** For a lease that the user has just granted with "Keep alive", and so has confirmed. */
+    keepGrantedAlive: (id: string, at: ConnectionRef) =>
+      onLease('keep', id, (lease) => engine.leases.keepAlive(lease, asConfirmed()), at),
     stopKeepAlive: (id: string) => onLease('keep', id, (lease) => engine.leases.stopKeepAlive(lease)),
     copyId: (id: string) => copyAnnounced(leaseText(id), t('leases.idCopied')),
   };

@@ -2,9 +2,12 @@
 import { Blocks, Play } from '@lucide/vue';
 import type { Site } from '@shared/contract/patterns';
 import { firstClients, PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { bytesOf } from '@shared/patterns/text';
 import { computed } from 'vue';
 import { nameOf } from '../../connection/choice';
 import { useConnection } from '../../connection/current';
+import { toWriteIn } from '../../connection/needs';
+import { writeRefusal } from '../../connection/refusal';
 import { t } from '../../i18n/text';
 import FirstConnection from '../../members/FirstConnection.vue';
 import { useStoppedCluster } from '../../members/stopped';
@@ -65,7 +68,8 @@ const site = computed((): Site | null =>
             <UiButton
               variant="primary"
               :icon="Play"
-              :disabled="stopped !== null || connection.readOnly"
+              :disabled="stopped !== null"
+              :refusal="writeRefusal(toWriteIn(bytesOf(PLAYGROUND_PREFIX)))"
               :busy="playgrounds.isBusy(pattern, 'start')"
               @click="playgrounds.start(pattern)"
               >{{ t('playground.start') }}</UiButton

@@ -1,6 +1,7 @@
 import { Copy, FolderTree, PanelRightOpen, RotateCcw, Undo2 } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { EventRow, WatchEvent } from '@shared/contract/watch';
+import { toWriteIn } from '../../connection/needs';
 import { t } from '../../i18n/text';
 import type { Action } from '../../actions/action';
 import { type Actions, useActions } from '../../actions/use-actions';
@@ -54,6 +55,7 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       command: t('history.watch.restore'),
       icon: RotateCcw,
       writes: true,
+      needs: () => toWriteIn(),
       applies: ({ group }) => !group,
       disabledReason: ({ change }) => (change === 'created' ? t('history.watch.wasCreated') : null),
       run: (row) => void withWhole(row, (event) => connection.ref && restorePrevious(connection.ref, event)),
@@ -66,6 +68,7 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       command: t('history.watch.undo'),
       icon: Undo2,
       writes: true,
+      needs: () => toWriteIn(),
       run: (row) =>
         void (connection.ref && undoTransaction(connection.ref, watch(), row).catch(announceFailure)),
     },

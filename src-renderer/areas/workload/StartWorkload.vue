@@ -9,6 +9,7 @@ import { useMembers } from '../../members/members';
 import WriteCancel from '../../members/WriteCancel.vue';
 import { useAttempt } from '../../actions/attempt';
 import { engine } from '../../rpc/engine';
+import { asConfirmed } from '../../rpc/wire';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
@@ -123,7 +124,7 @@ function start(): void {
   const asked = plan.value;
   if (!asked) return;
   void attempt(async () => {
-    await engine.workload.start({ connection, clusterId, plan: asked }, sender);
+    await engine.workload.start({ connection, clusterId, plan: asked }, asConfirmed(sender));
     workload.asking = false;
   });
 }

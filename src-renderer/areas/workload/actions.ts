@@ -1,6 +1,8 @@
 import { Activity, Copy, Square } from '@lucide/vue';
+import { WORKLOAD_PREFIX } from '@shared/contract/workload';
 import { registerCommands } from '../../actions/commands';
 import { type Actions, useActions } from '../../actions/use-actions';
+import { toWriteIn } from '../../connection/needs';
 import { t } from '../../i18n/text';
 import type { MenuItem } from '../../ui/overlays/menu';
 import { useWorkload } from './store';
@@ -17,6 +19,7 @@ export function useWorkloadActions(): Actions<WorkloadStore> {
       command: t('workload.action.open'),
       icon: Activity,
       writes: true,
+      needs: () => toWriteIn(new TextEncoder().encode(WORKLOAD_PREFIX)),
       applies: ({ isPossible, isUnderWay }) => isPossible && !isUnderWay,
       run: (workload) => (workload.asking = true),
     },

@@ -5,6 +5,8 @@ import type { KeyPlace } from '@shared/contract/contents';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, shallowRef, useId, watch } from 'vue';
 import { announceChange } from '../../../changes/undo';
+import UnlockButton from '../../../connection/UnlockButton.vue';
+import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../actions/attempt';
@@ -34,6 +36,9 @@ const { busy, error, attempt, conflicted, sender } = useAttempt({
   write: { does: 'copy', name: toText(of.key) },
 });
 watch(place, () => (error.value = null));
+
+const all = useConnection();
+const refusal = computed(() => (all.isReadOnly(to.value) ? t('ui.readOnly') : null));
 
 const refused = shallowRef<{ readonly target: KeyPlace; readonly current: KeyValue | null } | null>(null);
 /** Only while the form names the key that was refused. */
@@ -101,7 +106,7 @@ function writeOver(known: KeyValue | null): Promise<void> {
         :text="t('contents.copyTo.existsText', factsOf(conflict.current))"
       >
         <template #actions>
-          <UiButton size="sm" variant="danger" @click="overwrite(conflict.current)">
+          <UiButton size="sm" variant="danger" :refusal="refusal" @click="overwrite(conflict.current)">
             {{ t('contents.copyTo.overwrite') }}
           </UiButton>
         </template>
@@ -113,10 +118,11 @@ function writeOver(known: KeyValue | null): Promise<void> {
       </p>
       <UiFailure v-if="error" :error="error" />
     </form>
-    <ConfirmObject v-if="word !== null" :word="word" @answer="answer" />
+    <ConfirmObject v-if="word !== null" :connection="to" :word="word" @answer="answer" />
     <template #footer>
       <WriteCancel :sender="sender" :sent="busy && !isChecking" @leave="open = false" />
-      <UiButton variant="primary" type="submit" :form="form" :busy="busy">
+      <UnlockButton :connection="to" />
+      <UiButton variant="primary" type="submit" :form="form" :busy="busy" :refusal="refusal">
         {{ t('contents.copyTo.submit') }}
       </UiButton>
     </template>

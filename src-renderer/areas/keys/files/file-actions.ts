@@ -1,4 +1,5 @@
 import { FileDown, FileUp } from '@lucide/vue';
+import { toWriteIn } from '../../../connection/needs';
 import { t } from '../../../i18n/text';
 import { useKeys } from '../view/store';
 import { isFolder, type KeyAction } from '../view/subject';
@@ -28,6 +29,7 @@ export function useFileActions(): readonly KeyAction[] {
       forAll: t('transfer.import.all'),
       icon: FileUp,
       writes: true,
+      needs: ({ path }) => toWriteIn(path),
       applies: isFolder,
       run: ({ path }) => openImport(path),
     },

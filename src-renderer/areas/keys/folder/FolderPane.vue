@@ -61,8 +61,7 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
         <UiButton
           size="sm"
           :icon="Plus"
-          :disabled="actions.disabledReason('new', folder) !== null"
-          :title="actions.disabledReason('new', folder) ?? undefined"
+          :refusal="actions.disabledReason('new', folder)"
           @click="actions.run('new', folder)"
         >
           {{ t('keys.folder.newKey') }}
@@ -80,8 +79,8 @@ const refusal = computed(() => actions.disabledReason('removeFolder', folder));
           size="sm"
           class="destroys"
           :icon="FolderX"
-          :disabled="refusal !== null || keys === 0"
-          :title="refusal ?? undefined"
+          :disabled="keys === 0"
+          :refusal="refusal"
           @click="actions.run('removeFolder', folder)"
         >
           {{ t('keys.folder.remove') }}

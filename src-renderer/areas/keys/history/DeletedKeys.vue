@@ -6,6 +6,8 @@ import { type DeletedKey, MAX_LISTED } from '@shared/contract/history';
 import { computed, ref, shallowReactive } from 'vue';
 import { useAttempt } from '../../../actions/attempt';
 import { openReview } from '../../../changes/review';
+import { toWriteIn } from '../../../connection/needs';
+import { writeRefusal } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -166,12 +168,18 @@ function showHistory(key: Uint8Array): void {
     </div>
     <template #footer>
       <UiButton @click="open = false">{{ t('ui.close') }}</UiButton>
-      <UiButton v-if="checked.size > 0" variant="primary" @click="restore([...checked.values()])">
+      <UiButton
+        v-if="checked.size > 0"
+        variant="primary"
+        :refusal="writeRefusal(toWriteIn(prefix))"
+        @click="restore([...checked.values()])"
+      >
         {{ t('history.deletedKeys.restoreChecked', { n: formatNumber(checked.size) }) }}
       </UiButton>
       <UiButton
         :variant="checked.size > 0 ? 'default' : 'primary'"
         :disabled="length === 0 || isSearching"
+        :refusal="writeRefusal(toWriteIn(prefix))"
         :busy="busy"
         in-background
         @click="restoreAll"

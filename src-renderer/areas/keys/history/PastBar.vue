@@ -3,6 +3,8 @@ import { RotateCcw, Rewind } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed, onMounted, onScopeDispose, ref, useId, watch } from 'vue';
 import { registerCommands } from '../../../actions/commands';
+import { toWriteIn } from '../../../connection/needs';
+import { writeRefusal } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
@@ -102,6 +104,7 @@ registerCommands([
         size="sm"
         :icon="RotateCcw"
         :disabled="isCompacted"
+        :refusal="writeRefusal(toWriteIn(subject.path))"
         @click="restoreFrom({ ...connection, at: revision }, subject)"
       >
         {{ restoreTitle(subject) }}

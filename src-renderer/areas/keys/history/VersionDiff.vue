@@ -5,6 +5,8 @@ import type { HistoryRow } from '@shared/contract/history';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref } from 'vue';
 import { openReview } from '../../../changes/review';
+import { toWriteKey } from '../../../connection/needs';
+import { writeRefusal } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
@@ -83,6 +85,7 @@ function restore({ key, value, lease, version, clusterId }: KeyValue): void {
         :icon="RotateCcw"
         :disabled="isCurrent || isLoading"
         :title="refusal"
+        :refusal="result.own && writeRefusal(toWriteKey(result.own.key))"
         @click="result.own && restore(result.own)"
       >
         {{ t('history.restoreValue') }}

@@ -1,5 +1,7 @@
 import { ArchiveRestore, History, Rewind, RotateCcw } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
+import { toWriteIn } from '../../../connection/needs';
+import { writeRefusal } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import { usePast } from '../view/past';
 import { useKeys } from '../view/store';
@@ -41,7 +43,7 @@ export function useHistoryActions(): readonly KeyAction[] {
       applies: (subject) => isFolder(subject) && past.revision === null,
       run: () => void (keys.connection && viewAtRevision(keys.connection)),
     },
-    // It writes to the present, so a read-only view offers it.
+    // It writes to the present, so the read-only view of the past offers it.
     {
       id: 'restorePast',
       section: 'history',
@@ -50,6 +52,7 @@ export function useHistoryActions(): readonly KeyAction[] {
       forAll: t('history.past.restoreAll'),
       icon: RotateCcw,
       applies: () => past.revision !== null,
+      disabledReason: ({ path }) => writeRefusal(toWriteIn(path)),
       run: (subject) => past.connection && restoreFrom(past.connection, subject),
     },
   ];

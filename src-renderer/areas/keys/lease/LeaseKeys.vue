@@ -4,8 +4,10 @@ import type { ConnectionSource } from '@shared/contract/sources';
 import { onScopeDispose, useId } from 'vue';
 import { useAttempt } from '../../../actions/attempt';
 import { openReview } from '../../../changes/review';
+import ClusterLine from '../../../connection/ClusterLine.vue';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
+import { asConfirmed } from '../../../rpc/wire';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
@@ -40,7 +42,10 @@ async function submit(): Promise<void> {
 }
 
 async function reviewNew(seconds: number): Promise<void> {
-  const { id } = await engine.leases.grant({ connection, ttl: seconds, id: null }, { signal: closed.signal });
+  const { id } = await engine.leases.grant(
+    { connection, ttl: seconds, id: null },
+    asConfirmed({ signal: closed.signal }),
+  );
   review(id);
 }
 </script>
@@ -48,6 +53,7 @@ async function reviewNew(seconds: number): Promise<void> {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="title">
     <form :id="form" class="flex flex-col gap-3" novalidate @submit.prevent="submit">
+      <ClusterLine :connection="connection" />
       <LeaseFields
         v-model="text"
         v-model:ttl="ttl"

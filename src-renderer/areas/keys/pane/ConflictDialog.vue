@@ -90,7 +90,7 @@ watch([open, () => theirs?.modRevision], ([now], [before]) => {
       <slot />
       <p v-if="sides.asHex" class="text-sm text-ink-muted">{{ t('keys.conflict.hex') }}</p>
       <!-- As high as the diff, up to what the window leaves. -->
-      <div class="flex max-h-[calc(var(--window-height)-270px)] min-h-16 flex-col">
+      <div class="flex max-h-[calc(var(--window-height)-308px)] min-h-16 flex-col">
         <UiDiff
           layout="sides"
           :before="sides.before"

@@ -6,6 +6,7 @@ import { undecoded, withoutFormats } from '../../../values/decoded.fixture';
 import { asTyped } from '../drafts/drafts';
 import KeyConflict from './KeyConflict.vue';
 
+vi.mock('../../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 withoutFormats();
 

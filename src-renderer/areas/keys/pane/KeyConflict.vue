@@ -2,6 +2,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, defineAsyncComponent, ref, shallowRef } from 'vue';
+import ClusterLine from '../../../connection/ClusterLine.vue';
 import { t } from '../../../i18n/text';
 import type { Sender } from '../../../rpc/wire';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -104,6 +105,7 @@ function merged(text: string): void {
     @take-theirs="emit('takeTheirs')"
     @merge="merging = mergeable"
   >
+    <ClusterLine class="-order-1" :connection="connection" />
     <template #secrets>
       <ConflictSecrets v-if="hasSecrets" :is-masked="isMasked" @toggle="isRevealed = !isRevealed" />
     </template>

@@ -11,6 +11,7 @@ import KeyPane from './KeyPane.vue';
 
 const connection = { kind: 'local', cluster: 'c' } as const;
 withoutFormats();
+vi.mock('../../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../../connection/current', () => ({
   useConnection: () => ({ ref: connection, connections: [], readOnly: false, isRemoved: () => false }),

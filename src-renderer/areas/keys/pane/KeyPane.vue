@@ -1,15 +1,16 @@
 <script setup lang="ts">
-import { Copy, FileDiff, Save, Undo2 } from '@lucide/vue';
+import { Copy, FileDiff, Lock, Save, Undo2 } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { toWriteKey } from '../../../connection/needs';
+import { writeRefusal } from '../../../connection/refusal';
 import { repeats } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import KeyText from '../../../values/KeyText.vue';
 import { registerCommands } from '../../../actions/commands';
 import { shortcutText } from '../../../actions/shortcut';
-import { useConnection } from '../../../connection/current';
 import { useLostQuorum, useReadDelay } from '../../../members/lost-quorum';
 import { useStoppedCluster } from '../../../members/stopped';
 import { failureOf } from '../../../rpc/failure';
@@ -54,7 +55,6 @@ const {
   treeError?: unknown;
 }>();
 const emit = defineEmits<{ removed: [] }>();
-const current = useConnection();
 const open = useOpenKey(connection, path);
 const { state, draft, view, saving } = open;
 const { mode, shown, steps } = view;
@@ -63,7 +63,8 @@ const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 const KeyHistory = defineAsyncComponent(() => import('../history/KeyHistory.vue'));
 const shownTab = useKeyTab();
 const tabs = (['value', 'history'] as const).map((id) => ({ id, label: t(`history.tabs.${id}`) }));
-const isReadOnly = computed(() => current.readOnly || connection.at !== undefined);
+const refusal = computed(() => (connection.at === undefined ? writeRefusal(toWriteKey(path)) : null));
+const isReadOnly = computed(() => refusal.value !== null || connection.at !== undefined);
 
 const name = toText(path);
 const now = computed(() => (state.value.kind === 'there' ? state.value.now : null));
@@ -106,10 +107,11 @@ watch(draft, (edit) => {
   if (edit) dropped.value = null;
   else comparing.value = reviewing.value = false;
 });
-const { question, isChecking, cleared } = useBeforeSave(open);
+const { question, isChecking, cleared, isReviewed } = useBeforeSave(open);
 async function save(): Promise<void> {
   const edit = canSave.value ? await cleared() : null;
-  if (edit && (await open.save(edit)) === 'conflict') comparing.value = true;
+  if (edit && (await (isReviewed(edit) ? open.saveReviewed : open.save)(edit)) === 'conflict')
+    comparing.value = true;
 }
 async function saveOver(seen: KeyValue | null): Promise<void> {
   if (!(await cleared()) || (await open.saveOver(seen)) !== 'conflict') comparing.value = false;
@@ -179,7 +181,8 @@ defineExpose({ focus });
           :icon="Save"
           :busy="saving || (isChecking && !question)"
           :disabled="!canSave"
-          :title="shortcutText('Mod+S')"
+          :refusal="refusal"
+          :title="refusal ? undefined : shortcutText('Mod+S')"
           @click="save"
         >
           {{ state.kind === 'absent' && draft ? t('keys.changed.saveAgain') : t('keys.key.save') }}
@@ -187,6 +190,9 @@ defineExpose({ focus });
         <KeyMenu :path="path" :exists="state.kind !== 'absent'" @reload="open.reload" />
       </div>
     </header>
+    <p v-if="refusal" class="flex shrink-0 items-center gap-1.5 text-sm text-ink-muted">
+      <Lock class="size-3.5 shrink-0" aria-hidden="true" />{{ refusal }}
+    </p>
     <p v-if="stoppedLine" class="shrink-0 text-sm text-ink-muted" role="status">{{ stoppedLine }}</p>
     <MemberCopy v-else-if="isWaiting" :connection="connection" :path="path" />
     <div v-else-if="repeats(open.readError.value, treeError)" class="flex shrink-0 items-center gap-3">
@@ -292,7 +298,7 @@ defineExpose({ focus });
         :options="question.options"
         @answer="question.answer"
       />
-      <ConfirmObject v-else :word="question.word" @answer="question.answer"
+      <ConfirmObject v-else :connection="connection" :word="question.word" @answer="question.answer"
         ><DraftDiff :draft="draft"
       /></ConfirmObject>
     </template>

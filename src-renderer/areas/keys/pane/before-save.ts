@@ -19,6 +19,8 @@ export function useBeforeSave({ draft, view, encode }: OpenKey) {
   const question = shallowRef<Question | null>(null);
   const isChecking = ref(false);
   let approved: Draft | null = null;
+  /** The edit whose diff and cluster the user has confirmed with a word. */
+  let reviewed: Draft | null = null;
   /** A new edit may have begun by the time the check of a discarded one ends. */
   let discards = 0;
   watch(draft, (edit) => edit ?? discards++, { flush: 'sync' });
@@ -46,7 +48,8 @@ export function useBeforeSave({ draft, view, encode }: OpenKey) {
     if (problem && !(await ask({ problem }))) return false;
     const stored = view.now.value?.of ?? edit.base;
     const word = stored && wordToOverwrite(stored);
-    return word === null || ask({ word });
+    reviewed = word !== null && (await ask({ word })) ? edit : null;
+    return word === null || reviewed !== null;
   }
 
   /** The edit of this moment, once it may be saved; null when it may not, or was discarded meanwhile. */
@@ -61,5 +64,5 @@ export function useBeforeSave({ draft, view, encode }: OpenKey) {
       isChecking.value = false;
     }
   }
-  return { question, isChecking, cleared };
+  return { question, isChecking, cleared, isReviewed: (edit: Draft) => edit === reviewed };
 }

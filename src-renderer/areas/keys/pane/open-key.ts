@@ -20,13 +20,13 @@ import {
   isUnchanged,
   shownOf,
 } from '../drafts/drafts';
-import { failureOf } from '../../../rpc/failure';
+import { WriteDeclined, failureOf } from '../../../rpc/failure';
 import { engine } from '../../../rpc/engine';
 import { announceChange } from '../../../changes/undo';
 import { clearAfterSignIn } from '../../../connection/saved';
 import { readAgainAfterOutage } from '../../../members/outage';
 import { useStoppedCluster } from '../../../members/stopped';
-import { newSender, type Sender } from '../../../rpc/wire';
+import { asConfirmed, newSender, type Sender } from '../../../rpc/wire';
 import { useKeys } from '../view/store';
 import { decodedAhead } from '../../../values/decoded';
 import { autoMode, type ValueMode, type ValueText } from '../../../values/value-mode';
@@ -89,7 +89,9 @@ export interface OpenKey {
    * exist.
    */
   readonly save: (edit?: Draft) => Promise<SaveOutcome>;
-  /** Overwrites the key as the user has seen it, if that is still current. */
+  /** As `save`, for an edit whose diff the user has confirmed in a dialog that names the cluster. */
+  readonly saveReviewed: (edit: Draft) => Promise<SaveOutcome>;
+  /** Overwrites the key as the user has seen it in such a dialog, if that is still current. */
   readonly saveOver: (seen: KeyValue | null) => Promise<SaveOutcome>;
 }
 
@@ -294,7 +296,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     return storedOf(edit);
   }
 
-  async function write(over: KeyValue | null, sent = draft.value): Promise<SaveOutcome> {
+  async function write(over: KeyValue | null, sent: Draft | null, options: Sender): Promise<SaveOutcome> {
     if (!sent?.bytes || isSaving.value) return 'nothing';
     if (over && current.value && isReplaced(over, current.value)) return 'conflict';
     saving.value = true;
@@ -307,7 +309,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       const guard = guardOf(over, state.value.kind === 'absent' ? state.value.clusterId : undefined);
       const wanted = { connection, key, value, lease, guard };
       const result = await keys.saveDraft(connection, key, (signal) =>
-        engine.keys.put(wanted, { ...sender, signal }),
+        engine.keys.put(wanted, { ...options, signal }),
       );
       if (!result) {
         outcome = 'nothing';
@@ -324,7 +326,8 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       outcome = 'saved';
       return outcome;
     } catch (error) {
-      saveError.value = error;
+      if (error instanceof WriteDeclined) outcome = 'nothing';
+      else saveError.value = error;
       return outcome;
     } finally {
       saving.value = false;
@@ -332,6 +335,10 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
       if (abort.signal.aborted) announce(outcome);
     }
   }
+
+  /** A key known to be deleted is created, which overwrites nobody's value. */
+  const save = (edit: Draft | null, options: Sender) =>
+    write(state.value.kind === 'absent' ? null : (edit?.base ?? null), edit, options);
 
   /** A save can wait for a leader until long after the user has left the key. */
   function announce(outcome: SaveOutcome): void {
@@ -408,8 +415,8 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     },
     restore: () => load(known.value?.value ?? NOTHING, null, view.isMasked.value),
     reload: () => refresh('asked'),
-    // A key known to be deleted is created, which overwrites nobody's value.
-    save: (edit) => write(state.value.kind === 'absent' ? null : ((edit ?? draft.value)?.base ?? null), edit),
-    saveOver: (over) => write(over),
+    save: (edit) => save(edit ?? draft.value, sender),
+    saveReviewed: (edit) => save(edit, asConfirmed(sender)),
+    saveOver: (over) => write(over, draft.value, asConfirmed(sender)),
   };
 }

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { writeRefusal } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import type { SampleKeys } from './sample-keys';
@@ -17,10 +18,22 @@ const { sample } = defineProps<{ sample: SampleKeys }>();
     <span class="mr-auto min-w-0 truncate" :class="{ 'w-full': sample.isCutShort.value }">{{
       sample.text.value
     }}</span>
-    <UiButton v-if="sample.isCutShort.value" size="sm" variant="ghost" @click="sample.putRest">
+    <UiButton
+      v-if="sample.isCutShort.value"
+      size="sm"
+      variant="ghost"
+      :refusal="writeRefusal()"
+      @click="sample.putRest"
+    >
       {{ t('keys.sample.putRest') }}
     </UiButton>
-    <UiButton size="sm" variant="ghost" :busy="sample.busy.value" @click="sample.remove">
+    <UiButton
+      size="sm"
+      variant="ghost"
+      :busy="sample.busy.value"
+      :refusal="writeRefusal()"
+      @click="sample.remove"
+    >
       {{ t('keys.sample.remove') }}
     </UiButton>
   </p>

@@ -7,7 +7,7 @@ import { announceChange } from '../../../changes/undo';
 import { nameOf } from '../../../connection/choice';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
-import { failureOf } from '../../../rpc/failure';
+import { WriteDeclined, failureOf } from '../../../rpc/failure';
 import { preferences } from '../../../settings/preferences';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceFailure } from '../../../words/announce';
@@ -102,7 +102,8 @@ export function useSampleKeys(connection: ConnectionRef): SampleKeys {
     try {
       await work();
     } catch (error) {
-      announceFailure(error);
+      if (error instanceof WriteDeclined) noteUnanswered(null);
+      else announceFailure(error);
     } finally {
       busy.value = false;
     }

@@ -37,8 +37,7 @@ const text = computed(() => {
       :key="id"
       size="sm"
       :class="{ destroys: id === 'remove' }"
-      :disabled="selection.disabledReason(id) !== null"
-      :title="selection.disabledReason(id) ?? undefined"
+      :refusal="selection.disabledReason(id)"
       @click="selection.run(id)"
     >
       {{ t(`selection.button.${id}`) }}

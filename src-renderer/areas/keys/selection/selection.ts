@@ -6,6 +6,7 @@ import type { Action } from '../../../actions/action';
 import { registerCommands } from '../../../actions/commands';
 import { useActions } from '../../../actions/use-actions';
 import { openReview } from '../../../changes/review';
+import { toWriteIn } from '../../../connection/needs';
 import { t } from '../../../i18n/text';
 import type { MenuItem } from '../../../ui/overlays/menu';
 import { announceFailure } from '../../../words/announce';
@@ -73,6 +74,7 @@ export function provideSelection(
     title: () => counted(`selection.menu.${id}`),
     command: t(`selection.command.${id}`),
     ...look,
+    ...(look.writes && { needs: () => toWriteIn() }),
     disabledReason,
     run: () => void start(open).catch(announceFailure),
   });

@@ -5,6 +5,8 @@ import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { useSubtreeEdit } from './subtree-edit';
 import SubtreeDialog from './SubtreeDialog.vue';
 
+vi.mock('../../../connection/ClusterLine.vue', () => ({ default: () => null }));
+vi.mock('../../../connection/UnlockButton.vue', () => ({ default: () => null }));
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 enableAutoUnmount(afterEach);
 

@@ -4,7 +4,10 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { endingOf } from '@shared/delimiters';
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { isShortcut, shortcutText } from '../../../actions/shortcut';
+import ClusterLine from '../../../connection/ClusterLine.vue';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
+import UnlockButton from '../../../connection/UnlockButton.vue';
+import { writeRefusal } from '../../../connection/refusal';
 import { formatList } from '../../../i18n/list';
 import { t, type TextKey } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
@@ -90,6 +93,7 @@ async function goOn(): Promise<void> {
 <template>
   <UiDialog v-model:open="open" size="lg" :title="t('subtree.title')" :description="toText(prefix)">
     <div class="flex flex-col gap-2" :class="{ 'h-[min(520px,calc(var(--window-height)-220px))]': base }">
+      <ClusterLine :connection="connection" />
       <KubernetesWarning :connection="connection" />
       <UiBanner v-if="notice" tone="warn" :title="notice" />
       <UiBanner v-if="leasedTitle" tone="warn" :title="leasedTitle" :text="t('subtree.leasedText')" />
@@ -133,8 +137,10 @@ async function goOn(): Promise<void> {
         t('subtree.discard')
       }}</UiButton>
       <WriteCancel :sender="sender" :sent="busy && review !== null" :ended="!busy" @leave="open = false" />
+      <UnlockButton v-if="review" :connection="connection" />
       <UiButton
         v-if="base"
+        :refusal="review && writeRefusal()"
         :variant="review?.counts.deleted ? 'danger' : 'primary'"
         :busy="busy"
         :disabled="!canGoOn && !busy"

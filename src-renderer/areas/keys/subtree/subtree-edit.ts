@@ -6,7 +6,7 @@ import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import { isOtherCluster } from '../../../rpc/failure';
-import type { Sender } from '../../../rpc/wire';
+import { asConfirmed, type Sender } from '../../../rpc/wire';
 import { jsonMistake } from '../../../values/json-text';
 import { textIn } from '../../../values/value-mode';
 import { formatBytes, formatNumber } from '../../../words/format';
@@ -154,7 +154,10 @@ export function useSubtreeEdit(connection: ConnectionRef, prefix: Uint8Array, tr
   async function save(reviewed: Review, sender: Sender): Promise<'saved' | 'conflict' | 'discarded'> {
     try {
       const result = await saves.run(id, (signal) =>
-        engine.keys.writeSubtree({ connection, ...editOf(reviewed, prefix) }, { ...sender, signal }),
+        engine.keys.writeSubtree(
+          { connection, ...editOf(reviewed, prefix) },
+          asConfirmed({ ...sender, signal }),
+        ),
       );
       if (!result) return 'discarded';
       if (result.saved) {

@@ -5,11 +5,13 @@ import { computed, nextTick, shallowRef, useId, useTemplateRef, watch } from 'vu
 import { useAttempt } from '../../../actions/attempt';
 import { reviewUndo } from '../../../changes/review';
 import { announceChange } from '../../../changes/undo';
+import UnlockButton from '../../../connection/UnlockButton.vue';
 import { useConnection } from '../../../connection/current';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { engine } from '../../../rpc/engine';
+import { asConfirmed } from '../../../rpc/wire';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -44,7 +46,10 @@ watch(draft, () => {
 async function send(request: Omit<RunRequest, 'connection'>): Promise<void> {
   const { transaction } = request;
   last.value = null;
-  const answer = await engine.txn.run({ connection, ...request }, sender);
+  const answer = await engine.txn.run(
+    { connection, ...request },
+    request.confirmed ? asConfirmed(sender) : sender,
+  );
   if (answer.kind === 'flawed') showFlaw(answer.flaw, transaction);
   else last.value = { transaction, answer };
   if (answer.kind === 'done' && answer.change !== null)
@@ -107,6 +112,7 @@ function undo(change: string): void {
       @keydown.meta.enter.capture.stop.prevent="run"
     >
       <KubernetesWarning :connection="connection" />
+      <p v-if="current.readOnly" class="text-ink-muted" role="status">{{ t('guards.refusal.txn') }}</p>
       <div class="flex items-center justify-between">
         <UiSegmented
           :model-value="draft.mode"
@@ -160,6 +166,7 @@ function undo(change: string): void {
     </form>
     <template #footer>
       <WriteCancel :sender="sender" :sent="busy" ended @leave="open = false" />
+      <UnlockButton :connection="connection" />
       <UiButton variant="primary" :busy="busy" @click="run">{{ t('txn.run') }}</UiButton>
     </template>
   </UiDialog>

@@ -4,6 +4,7 @@ import type { KeyValue } from '@shared/contract/keys';
 import { computed } from 'vue';
 import { registerCommands } from '../../../actions/commands';
 import { useActions } from '../../../actions/use-actions';
+import { toWriteKey } from '../../../connection/needs';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
@@ -25,7 +26,13 @@ async function load(seen: KeyValue): Promise<void> {
   if (value) emit('load', value, seen);
 }
 const actions = useActions<NonNullable<ValueView['now']['value']>>('keys', [
-  { ...named('load'), icon: FileUp, writes: true, run: ({ of }) => void load(of) },
+  {
+    ...named('load'),
+    icon: FileUp,
+    writes: true,
+    needs: ({ of }) => toWriteKey(of.key),
+    run: ({ of }) => void load(of),
+  },
   { ...named('save'), icon: FileDown, run: ({ of }) => saveValue(of.key, of.value) },
   {
     ...named('saveDecoded'),

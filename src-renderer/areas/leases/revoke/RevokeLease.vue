@@ -5,6 +5,7 @@ import type { ReadFrom } from '@shared/contract/base/read-from';
 import { MAX_UNDONE_KEYS } from '@shared/contract/leases';
 import { computed, onScopeDispose, ref, shallowRef, useId } from 'vue';
 import { announceChange } from '../../../changes/undo';
+import ClusterLine from '../../../connection/ClusterLine.vue';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../actions/attempt';
@@ -12,6 +13,7 @@ import { useMembers } from '../../../members/members';
 import NamespaceWarning from '../../../members/NamespaceWarning.vue';
 import { engine } from '../../../rpc/engine';
 import { readAgainAfterOutage } from '../../../members/outage';
+import { asConfirmed } from '../../../rpc/wire';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -79,7 +81,7 @@ async function confirm(): Promise<void> {
   await attempt(async () => {
     const result = await engine.leases.revoke(
       { connection, id: lease, confirmed: keys, checksum, ...from },
-      sender,
+      asConfirmed(sender),
     );
     if (result.kind === 'changed') {
       conflicted(name);
@@ -115,6 +117,7 @@ function forget(): void {
     :description="t('leases.revoke.text')"
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <ClusterLine :connection="connection" />
       <KubernetesWarning :connection="connection" revokes />
       <NamespaceWarning />
       <p class="rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs select-text">

@@ -3,6 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import RevokeShown from './RevokeShown.vue';
 
+vi.mock('../../../connection/ClusterLine.vue', () => ({ default: () => null }));
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 
 const { mark, countMarked, revokeMarked } = fakeEngine.leases;

@@ -2,11 +2,13 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { isIdSearch } from '@shared/lease-id';
 import { computed, ref, useId, watch } from 'vue';
+import ClusterLine from '../../../connection/ClusterLine.vue';
 import KubernetesWarning from '../../../connection/KubernetesWarning.vue';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../actions/attempt';
 import NamespaceWarning from '../../../members/NamespaceWarning.vue';
 import { engine } from '../../../rpc/engine';
+import { asConfirmed } from '../../../rpc/wire';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
@@ -80,7 +82,7 @@ async function confirm(): Promise<void> {
       hasChanged.value = attached.value.keys > 0 && attached.value.checksum !== confirmed.checksum;
       if (hasChanged.value || signal.aborted) return;
     }
-    await engine.leases.revokeMarked({ list });
+    await engine.leases.revokeMarked({ list }, asConfirmed());
     open.value = false;
   });
 }
@@ -94,6 +96,7 @@ async function confirm(): Promise<void> {
     :description="t('leases.revokeShown.text')"
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
+      <ClusterLine :connection="connection" />
       <KubernetesWarning :connection="connection" revokes />
       <NamespaceWarning />
       <template v-if="count !== null">

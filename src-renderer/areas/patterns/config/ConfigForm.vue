@@ -63,6 +63,7 @@ const otherProblems = computed(() => editor.problemsBeside(shown.value));
 /** A save that would break the JSON in these settings, while it waits for the user's answer. */
 const doubted = shallowRef<{ readonly names: string; readonly send: () => void } | null>(null);
 function save(triedBy?: string[]): void {
+  if (editor.readOnly !== null) return;
   const isJson = (value: string | null) => isOfType.json(readingOf(value).plain ?? '');
   const broken = editor.drafts.filter(({ read, value }) => value !== null && isJson(read) && !isJson(value));
   const send = () => void editor.send(editor.drafts, triedBy);
@@ -125,12 +126,17 @@ const stages = computed(() =>
             size="sm"
             variant="primary"
             :disabled="editor.busy"
+            :refusal="editor.readOnly"
             @click="editor.send([...canary.edits, editor.editOf(CANARY, null)])"
             >{{ t('patterns.config.promote') }}</UiButton
           >
-          <UiButton size="sm" :disabled="editor.busy" @click="editor.send([editor.editOf(CANARY, null)])">{{
-            t('patterns.config.abort')
-          }}</UiButton>
+          <UiButton
+            size="sm"
+            :disabled="editor.busy"
+            :refusal="editor.readOnly"
+            @click="editor.send([editor.editOf(CANARY, null)])"
+            >{{ t('patterns.config.abort') }}</UiButton
+          >
         </template>
       </UiBanner>
       <div v-if="names.length > FEW || filter" class="px-3 py-1">
@@ -140,16 +146,19 @@ const stages = computed(() =>
           :placeholder="t('patterns.config.filter')"
         />
       </div>
+      <p v-if="editor.readOnly" class="px-3 py-1 text-sm text-ink-muted">{{ editor.readOnly }}</p>
       <form id="settings" @submit.prevent="save()">
-        <ul ref="list" :aria-label="t('patterns.config.label')">
-          <SettingRow
-            v-for="name in shown"
-            :key="name"
-            :editor="editor"
-            :name="name"
-            :property="properties.get(name)"
-          />
-        </ul>
+        <fieldset class="contents" role="none" :disabled="editor.readOnly !== null">
+          <ul ref="list" :aria-label="t('patterns.config.label')">
+            <SettingRow
+              v-for="name in shown"
+              :key="name"
+              :editor="editor"
+              :name="name"
+              :property="properties.get(name)"
+            />
+          </ul>
+        </fieldset>
       </form>
       <p v-if="matching.length > first.size" class="px-3 text-sm text-ink-muted">
         {{ t('patterns.config.hidden', { n: matching.length - first.size }) }}
@@ -161,7 +170,9 @@ const stages = computed(() =>
           :label="t('patterns.config.newName')"
           :placeholder="t('patterns.config.newName')"
         />
-        <UiButton type="submit" :disabled="newName.trim() === ''">{{ t('patterns.config.add') }}</UiButton>
+        <UiButton type="submit" :disabled="newName.trim() === ''" :refusal="editor.readOnly">{{
+          t('patterns.config.add')
+        }}</UiButton>
       </form>
     </div>
     <div
@@ -181,12 +192,15 @@ const stages = computed(() =>
           form="settings"
           variant="primary"
           :busy="editor.busy"
-          :data-hint="t('patterns.config.saveHint')"
+          :refusal="editor.readOnly"
+          :data-hint="editor.readOnly ?? t('patterns.config.saveHint')"
           >{{ t('patterns.config.save', {}, editor.drafts.length) }}</UiButton
         >
         <UiMenu v-if="stages.length > 0 && !canary" :label="t('patterns.config.stage')" :items="stages">
           <template #trigger
-            ><UiButton :disabled="editor.busy">{{ t('patterns.config.stage') }}</UiButton></template
+            ><UiButton :disabled="editor.busy" :refusal="editor.readOnly">{{
+              t('patterns.config.stage')
+            }}</UiButton></template
           >
         </UiMenu>
         <UiButton variant="ghost" @click="editor.undo()">{{ t('patterns.config.discard') }}</UiButton>

@@ -69,6 +69,7 @@ const changes = computed(() =>
           size="sm"
           :icon="Undo2"
           :disabled="editor.busy || disabledReason !== undefined"
+          :refusal="editor.readOnly"
           :aria-label="title"
           @click="reviewRollBack(editor, title, reversal)"
           >{{ t('patterns.history.rollBack') }}</UiButton

@@ -24,7 +24,12 @@ const text = computed({
       {{ t('patterns.config.schemaText', { key: editor.prefix + SCHEMA }) }}
     </p>
     <div class="h-[45vh]">
-      <UiCodeEditor v-model="text" language="json" :label="t('patterns.config.schemaTitle')" />
+      <UiCodeEditor
+        v-model="text"
+        language="json"
+        :readonly="editor.readOnly !== null"
+        :label="t('patterns.config.schemaTitle')"
+      />
     </div>
     <template #footer
       ><UiButton variant="primary" @click="open = false">{{ t('patterns.config.done') }}</UiButton></template

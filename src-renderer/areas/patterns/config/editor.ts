@@ -1,15 +1,19 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
+import { bytesOf } from '@shared/patterns/text';
 import { defineStore } from 'pinia';
 import { computed, markRaw, reactive, shallowReactive, shallowRef, watch } from 'vue';
 import { announceChange } from '../../../changes/undo';
 import { useConnection } from '../../../connection/current';
+import { toWriteIn } from '../../../connection/needs';
 import { useOrphanedEdits } from '../../../connection/orphaned-edits';
+import { writeRefusal } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../actions/attempt';
 import { cancellableCalls } from '../../../rpc/cancellable';
 import { engine } from '../../../rpc/engine';
+import { type Sender, asConfirmed } from '../../../rpc/wire';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
 import { formatNumber, sharedStart, shortened } from '../../../words/format';
@@ -116,7 +120,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   }
 
   /** Drafts that were sent go when they are saved; what was typed meanwhile stays. */
-  const send = (edits: readonly (Edit | Draft)[], canary?: string[]) =>
+  const write = (edits: readonly (Edit | Draft)[], canary?: string[], options?: Sender) =>
     attempt(async () => {
       if (busy.value) return;
       refusal.value = null;
@@ -131,7 +135,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
       sentNames.set(id, names);
       besideForm.value = names.length > 0 ? null : edits;
       const change = { connection, prefix, clusterId, edits: [...edits], canary };
-      const result = await saves.run(id, (signal) => engine.patterns.change(change, { signal }));
+      const result = await saves.run(id, (signal) => engine.patterns.change(change, { ...options, signal }));
       if (!result) return;
       if (result.kind !== 'saved') {
         refuse(result);
@@ -174,7 +178,11 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
     draftOf,
     editOf,
     undo,
-    send,
+    send: (edits: readonly (Edit | Draft)[], canary?: string[]) => write(edits, canary),
+    /** Sends edits that the user has confirmed in the review. */
+    sendReviewed: (edits: readonly Draft[]) => write(edits, undefined, asConfirmed()),
+    /** Why nothing can be saved, as a sentence; null when it can. */
+    readOnly: computed(() => writeRefusal(toWriteIn(bytesOf(prefix)))),
     isMasked,
     hasSecrets,
     maskedOf,

@@ -58,7 +58,7 @@ export function reviewComparison(
 export function reviewRollBack(editor: ConfigEditor, title: string, edits: readonly Draft[]): void {
   async function send(plan: ReadyPlan): Promise<void> {
     const names = new Set((await checkedRows(plan)).map(({ key }) => nameOf(editor, key)));
-    void editor.send(edits.filter(({ name }) => names.has(name)));
+    void editor.sendReviewed(edits.filter(({ name }) => names.has(name)));
   }
 
   openReview({

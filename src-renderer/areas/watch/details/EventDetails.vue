@@ -3,6 +3,8 @@ import { RotateCcw, X } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import { leaseText } from '@shared/lease-id';
 import { computed, ref } from 'vue';
+import { toWriteKey } from '../../../connection/needs';
+import { writeRefusal } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
@@ -61,7 +63,8 @@ const facts = computed(() => {
         >
       </h2>
       <UiIconButton
-        v-if="event && event.change !== 'created' && current.ref && !current.readOnly"
+        v-if="event && event.change !== 'created' && current.ref"
+        :refusal="writeRefusal(toWriteKey(event.key))"
         :icon="RotateCcw"
         size="sm"
         :label="t('history.watch.restore')"
