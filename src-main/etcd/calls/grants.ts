@@ -103,7 +103,7 @@ export async function withPermitted<E>(
   }
 }
 
-function isSameRange(some: KeyRange, other: KeyRange): boolean {
+export function isSameRange(some: KeyRange, other: KeyRange): boolean {
   return bytesEqual(some.key, other.key) && bytesEqual(some.rangeEnd, other.rangeEnd);
 }
 
