@@ -26,7 +26,11 @@ import { workloadArea } from './workload/area';
 import { timelineArea } from './timeline/area';
 import { accessArea } from './access/area';
 import { guardsArea } from './guards/area';
+import { Locks } from './guards/locks';
+import { WriteGuard } from './guards/write-guard';
 import { routesArea } from './routes/area';
+
+type AreaServices = EngineServices & { readonly locks: Locks };
 
 /** Every area, by its name in the contract. One line here registers an area with the engine. */
 const areas = {
@@ -56,7 +60,7 @@ const areas = {
   routes: routesArea,
   // Opened last and so disposed of first, because jobs use the other areas.
   jobs: jobsArea,
-} satisfies { readonly [Name in AreaName]: OpenArea<EngineServices, Name> };
+} satisfies { readonly [Name in AreaName]: OpenArea<AreaServices, Name> };
 
 type Routers = { readonly [Name in AreaName]: Awaited<ReturnType<(typeof areas)[Name]>>['router'] };
 
@@ -78,11 +82,17 @@ export async function openAreas(
   services: EngineServices,
   opened: (area: Area<unknown>) => void,
 ): Promise<EngineRouter> {
-  const os = implementer(services.log);
+  const { connections, remotes, log } = services;
+  const locks = new Locks(remotes);
+  const all: Area<unknown>[] = [];
+  const guard = new WriteGuard({ connections, remotes, locks, areas: all });
+  remotes.unlockWith((id) => guard.mayWrite(id));
+  const os = implementer(log, guard);
   const routers: Partial<Record<AreaName, unknown>> = {};
   for (const name of Object.keys(areas) as AreaName[]) {
-    const open = areas[name] as OpenArea<EngineServices, AreaName>;
-    const area = await open(services, os[name]);
+    const open = areas[name] as OpenArea<AreaServices, AreaName>;
+    const area = await open({ ...services, locks }, os[name]);
+    all.push(area);
     opened(area);
     routers[name] = area.router;
   }

@@ -28,6 +28,11 @@ export class PerConnection<T extends Disposable> implements Disposable {
     return shared.value ?? shared.hold().value;
   }
 
+  /** The item, if it exists now. */
+  find(connection: ConnectionRef): T | null {
+    return this.#kept.get(JSON.stringify(connection))?.shared.value ?? null;
+  }
+
   /** Disposes of the items of connections that are gone. */
   async retain(isThere: (connection: ConnectionRef) => boolean): Promise<void> {
     const gone = [...this.#kept].filter(([, { connection }]) => !isThere(connection));

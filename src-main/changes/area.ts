@@ -3,6 +3,7 @@ import type { Implementer } from '../rpc/implementer';
 import { ListViews, serveLive } from '../rpc/streams';
 import type { Values } from '../values/values';
 import type { ApplyNeeds } from './apply-job';
+import { intendedByPlan, intendedByUndo } from './intended';
 import type { PlanNeeds } from './plan';
 import { PlanList, rowValues, shownRows } from './plan-rows';
 import { Plans } from './plans';
@@ -41,6 +42,8 @@ export function changesArea(needs: Needs, os: Implementer['changes']) {
   };
   return {
     router,
+    handles: {
+ plan: (id) => intendedByPlan(plans.get(id)), change: (id) => intendedByUndo(journal.ended(id)) },
     retain: (isThere) => journal.retain(isThere),
     dispose: () => plans.dispose(),
   } satisfies Area<unknown>;

@@ -1,24 +1,26 @@
 import { presentOf } from '@shared/contract/base/connection-ref';
-import { LiveValue } from '../base/live';
 import type { Connections } from '../connections/connections';
 import { GrantsWatch } from '../etcd/rights/grants-watch';
+import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
+import type { Locks } from './locks';
+
+interface Needs {
+  readonly locks: Locks;
+  readonly connections: Pick<Connections, 'client'>;
+}
 
 /** Registers the area of guards. */
-export function guardsArea(
-  { connections }: { readonly connections: Pick<Connections, 'client'> },
-  os: Implementer['guards'],
-) {
-  const state = new LiveValue({ unlocked: [] });
+export function guardsArea({ locks, connections }: Needs, os: Implementer['guards']) {
   const router = {
-    watch: os.watch.handler(({ signal }) => serveLive(state, signal)),
-    unlock: os.unlock.handler(() => undefined),
-    lock: os.lock.handler(() => undefined),
+    watch: os.watch.handler(({ signal }) => serveLive(locks, signal)),
+    unlock: os.unlock.handler(({ input }) => locks.unlock(input.connection)),
+    lock: os.lock.handler(({ input }) => locks.lock(input.connection)),
     rights: os.rights.handler(({ input, signal }) => {
       const watch = GrantsWatch.of(connections.client(presentOf(input.connection)));
       return serveLive(watch.rights, signal, watch.hold());
     }),
   };
-  return { router };
+  return { router, dispose: () => locks.dispose() } satisfies Area<unknown>;
 }

@@ -1,3 +1,4 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import type { Jobs } from './jobs';
@@ -20,6 +21,7 @@ export function jobsArea({ jobs }: { readonly jobs: Jobs }, os: Implementer['job
   return {
     router,
     retain: (isThere: Parameters<Jobs['retain']>[0]) => jobs.retain(isThere),
+    isWriting: (to: ConnectionRef) => jobs.isWriting(to),
     risk: () => (jobs.halfDone > 0 ? ({ kind: 'jobs', count: jobs.halfDone } as const) : null),
     dispose: () => jobs.dispose(),
   };

@@ -89,6 +89,8 @@ export function leasesArea({ connections, changes, commands, jobs, log }: Needs,
   const leases = new Leases({ source, recorder: commands, jobs, log, onRevoked });
   return {
     router: leasesRouter(os, leases),
+    handles: { leaseList: (list) => leases.marked(list) },
+    isWriting: (connection) => leases.keepsAlive(connection),
     retain: (isThere) => leases.retain(isThere),
     dispose: () => leases.dispose(),
   } satisfies Area<unknown>;

@@ -94,6 +94,11 @@ export class ConnectionLeases implements Disposable {
     this.#changed();
   }
 
+  /** Whether any lease is being renewed. */
+  get keepsAlive(): boolean {
+    return [...this.#keepAlives.values()].some(({ state }) => state.kind !== 'ended');
+  }
+
   stopKeepAlive(id: bigint): void {
     this.#keepAlives.get(id)?.dispose();
     if (this.#keepAlives.delete(id)) this.#changed();

@@ -148,6 +148,10 @@ export class Leases implements Disposable {
     });
   }
 
+  keepsAlive(connection: ConnectionRef): boolean {
+    return this.#leases.find(connection)?.keepsAlive ?? false;
+  }
+
   get failedRenewals(): Live<FailedRenewals> {
     return this.#failed;
   }
@@ -203,19 +207,23 @@ export class Leases implements Disposable {
     return { count: marked.ids.length, unsearched };
   }
 
+  /** Where the marked leases are, and how many. NOT_FOUND. */
+  marked(list: string): { readonly connection: ConnectionRef; readonly count: number } {
+    const { open, marked } = this.#markedIn(list);
+    return { connection: open.connection, count: marked.ids.length };
+  }
+
   /** Counts the keys of the marked leases. NOT_FOUND, OTHER_CLUSTER. */
   countMarked(list: string, signal?: AbortSignal) {
-    const open = this.#views.get(list);
-    if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    const how = { signal, ...asReadFrom(open.marked.expected) };
-    return countAll(open.marked.ids, (id) => this.countKeys(open.connection, hexId(id), how));
+    const { open, marked } = this.#markedIn(list);
+    const how = { signal, ...asReadFrom(marked.expected) };
+    return countAll(marked.ids, (id) => this.countKeys(open.connection, hexId(id), how));
   }
 
   /** Starts a job that revokes the marked leases, and returns its ID. NOT_FOUND. */
   revokeMarked(list: string): string {
-    const open = this.#views.get(list);
-    if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
-    const { connection, marked } = open;
+    const { open, marked } = this.#markedIn(list);
+    const { connection } = open;
     open.marked = null;
     const leases = this.#of(connection);
     const told = new Set(marked.ids.slice(0, RECORDED_REVOKES));
@@ -244,6 +252,12 @@ export class Leases implements Disposable {
 
   dispose(): Promise<void> {
     return this.#leases.dispose();
+  }
+
+  #markedIn(list: string) {
+    const open = this.#views.get(list);
+    if (!open?.marked) throw new Failure('NOT_FOUND', { what: 'list', name: list });
+    return { open, marked: open.marked };
   }
 
   /** The attached keys; null when the user may not read them all. */

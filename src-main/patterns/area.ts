@@ -60,5 +60,6 @@ export function patternsArea(
     restore: os.restore.handler(({ input }) => playground(input).restore()),
     fence: os.fence.handler(({ input }) => playground(input).fence(input.checksTokens)),
   };
-  return { router, retain: (isThere) => patterns.retain(isThere) } satisfies Area<unknown>;
+  return {
+ router, isWriting: (connection) => patterns.find(connection)?.hasPlayground ?? false, retain: (isThere) => patterns.retain(isThere) } satisfies Area<unknown>;
 }

@@ -32,6 +32,7 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
   readonly #outdated = new Set<Pattern>();
   readonly #listeners = new Listeners();
   readonly #ended = new AbortController();
+  #stopping = 0;
 
   constructor(connection: ConnectionRef, needs: Needs) {
     this.#connection = connection;
@@ -46,6 +47,11 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
 
   onChange(listener: () => void): Disposable {
     return this.#listeners.add(listener);
+  }
+
+  /** From a playground's start until its keys are removed. */
+  get hasPlayground(): boolean {
+    return this.#starting.size + this.#running.size + this.#stopping > 0;
   }
 
   /** NO_CLIENT when it does not run. */
@@ -76,8 +82,13 @@ export class Patterns implements Live<PlaygroundsState>, Disposable {
     await this.#starting.get(pattern)?.catch(() => undefined);
     const playground = this.#running.get(pattern);
     this.#running.delete(pattern);
-    this.#listeners.emit();
-    return playground?.end(limitMs) ?? true;
+    this.#stopping++;
+    try {
+      this.#listeners.emit();
+      return (await playground?.end(limitMs)) ?? true;
+    } finally {
+      this.#stopping--;
+    }
   }
 
   async dispose(): Promise<void> {

@@ -14,6 +14,7 @@ export function asContractError(error: unknown, procedure: string, log: Log): Er
     log.info('a call failed', { procedure, code: error.code, cause: causeText(error) });
     return new ORPCError(error.code, { data: error.data, message: error.message, cause: error });
   }
+  if (error instanceof ORPCError && error.code === 'CONFIRMATION_NEEDED') return error;
   if (error instanceof ORPCError && error.cause instanceof ValidationError && error.code === 'BAD_REQUEST') {
     const [issue] = error.cause.issues;
     const data = { field: fieldOf(issue?.path), reason: inputReason(issue) };

@@ -1,8 +1,10 @@
 import { mapEventIterator } from '@orpc/client';
 import { type AnySchema, getEventIteratorSchemaDetails } from '@orpc/contract';
-import { implement } from '@orpc/server';
+import { implement, ORPCError } from '@orpc/server';
+import type { WriteIntent, WriteQuestion } from '@shared/contract/base/writes';
 import { contract } from '@shared/contract/contract';
 import { Failure } from '../base/failure';
+import type { Disposable } from '../base/lifecycle';
 import type { Log } from '../base/log';
 import { isOpenToAudience } from './audience';
 import { asContractError } from './errors';
@@ -15,11 +17,26 @@ import { closing } from './streams';
  */
 const WHOLE_VALUES: ReadonlySet<string> = new Set(['keys.get', 'watch.event']);
 
+export interface WriteCall {
+  readonly isConfirmed: boolean;
+  readonly signal: AbortSignal | undefined;
+}
+
+/** A `permit` is disposed of when its call has ended. */
+export type Admission =
+  | { readonly kind: 'admitted'; readonly permit?: Disposable }
+  | { readonly kind: 'ask'; readonly question: WriteQuestion };
+
+interface Guard {
+  admit(intent: WriteIntent, call: WriteCall): Promise<Admission>;
+}
+
 /**
  * The contract, ready for its procedures. Anything that a procedure throws, at once or in its stream, leaves as an
  * error of the contract. A stream is refused with TOO_MANY_STREAMS, before it is opened, when its transport has so many.
+ * Every call of a `writing` procedure passes `guard` first.
  */
-export function implementer(log: Log) {
+export function implementer(log: Log, guard?: Guard) {
   return implement(contract)
     .$context<CallContext>()
     .use(async ({ next, path, signal, context, procedure }, input) => {
@@ -44,6 +61,18 @@ export function implementer(log: Log) {
       } catch (error) {
         ended?.();
         throw explained(error);
+      }
+    })
+    .use(async ({ next, signal, context, procedure }, input) => {
+      const intent = procedure['~orpc'].meta.intentOf?.(input);
+      if (!intent || !guard) return next();
+      const admission = await guard.admit(intent, { isConfirmed: context.confirmed === true, signal });
+      // Not a `Failure`, whose message would repeat the values.
+      if (admission.kind === 'ask') throw new ORPCError('CONFIRMATION_NEEDED', { data: admission.question });
+      try {
+        return await next();
+      } finally {
+        await admission.permit?.dispose();
       }
     });
 }

@@ -32,6 +32,8 @@ export interface CallContext {
   /** Whether the caller opened the audience URL. */
   readonly isAudience?: boolean;
   readonly audienceUrl?: string;
+  /** Of this call alone: see `Confirmable`. */
+  readonly confirmed?: boolean;
   /** Set when the transport can be slow. `caughtUp` waits until nearly everything sent so far has arrived. */
   readonly delivery?: { caughtUp(signal?: AbortSignal): Promise<void> };
 }

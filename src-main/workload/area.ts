@@ -16,6 +16,7 @@ export function workloadArea({ workloads }: { readonly workloads: Workloads }, o
   };
   return {
     router,
+    isWriting: (connection) => workloads.find(connection)?.isRunning ?? false,
     retain: (isThere) => workloads.retain(isThere),
   } satisfies Area<unknown>;
 }

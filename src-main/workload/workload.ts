@@ -67,9 +67,14 @@ export class Workload implements Disposable {
     return this.#state;
   }
 
+  /** From its start until its keys are removed. */
+  get isRunning(): boolean {
+    return (this.#load ?? this.#starting) !== null;
+  }
+
   /** For the failures see the contract. */
   start(plan: WorkloadPlan, options: StartOptions = {}): Promise<void> {
-    if (this.#load ?? this.#starting) return Promise.reject(new Failure('WORKLOAD_RUNNING', {}));
+    if (this.isRunning) return Promise.reject(new Failure('WORKLOAD_RUNNING', {}));
     this.#starting = this.#start(plan, options).finally(() => (this.#starting = null));
     return this.#starting;
   }

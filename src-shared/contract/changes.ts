@@ -3,7 +3,7 @@ import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
 import { count, decimal, int64 } from './base/numbers';
-import { list, live, procedure } from './base/procedures';
+import { list, live, procedure, writing } from './base/procedures';
 import { readFrom } from './base/read-from';
 import { connectionSource, keySource } from './sources';
 import { valuePreview } from './values';
@@ -245,7 +245,7 @@ export const changes = {
   /** The two values of a row. VALUE_TOO_LARGE. */
   values: procedure.input(v.object({ ...ofPlan, index: count })).output(rowValues),
   /** Starts the job that writes the checked rows. A second call returns the same job. KEYS_COLLIDE, READ_ONLY. */
-  apply: procedure.input(v.object(ofPlan)).output(started),
+  apply: writing(v.object(ofPlan), ({ plan }) => ({ action: 'apply', to: { kind: 'plan', id: plan } })).output(started),
 
   /** The changes of this run, and those that an earlier run left incomplete; the newest first. */
   journal: live(v.object({}), v.array(change)),
@@ -253,7 +253,7 @@ export const changes = {
    * Undoes a change without a review, exactly or not at all: KEYS_CHANGED, LEASE_ENDED, CANNOT_UNDO. To review it, or to go on after
    * such a refusal, plan `undo`. Returns when the job has started.
    */
-  undo: procedure.input(ofChange).output(started),
+  undo: writing(ofChange, (input) => ({ action: 'undo', to: { kind: 'change', id: input.change } })).output(started),
   /** Takes a change that has ended off the journal, and deletes what was kept of it. */
   forget: procedure.input(ofChange).output(v.void()),
 };

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
+import { leaseText } from '../lease-id';
 import { count } from './base/numbers';
-import { list, live, procedure } from './base/procedures';
+import { list, live, procedure, writing } from './base/procedures';
 import { bytes } from './base/bytes';
 import { failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
@@ -162,19 +163,16 @@ export const leases = {
    * Grants a lease of `ttl` seconds, which etcd extends when it is shorter than an election; with `id` null etcd
    * chooses the ID. LEASE_EXISTS, LEASE_TTL_TOO_LARGE, NO_SPACE.
    */
-  grant: procedure
-    .input(
-      v.object({
+  grant: writing(v.object({
         connection: connectionRef,
         ttl: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
         id: v.nullable(leaseId),
-      }),
-    )
+      }), ({ connection }) => ({ action: 'grantLease', to: connection }))
     .output(v.object({ id: leaseId, ttl: v.number() })),
   /** Renews a lease once; returns its new TTL in seconds. LEASE_NOT_FOUND. */
-  keepAliveOnce: procedure.input(v.object(ofLease)).output(v.object({ ttl: v.number() })),
+  keepAliveOnce: writing(v.object(ofLease), ({ connection, id }) => ({ action: 'renewLease', to: connection, subject: leaseText(id) })).output(v.object({ ttl: v.number() })),
   /** Renews a lease now and keeps renewing it, with or without a window, until told to stop. LEASE_NOT_FOUND. */
-  keepAlive: procedure.input(v.object(ofLease)).output(v.void()),
+  keepAlive: writing(v.object(ofLease), ({ connection, id }) => ({ action: 'keepAlive', to: connection, subject: leaseText(id) })).output(v.void()),
   /** Reports the leases of any connection whose renewals fail or have ended. It does not ask etcd. */
   failedRenewals: live(v.object({}), failedRenewals),
   /** Stops keeping a lease alive, or acknowledges that this has ended. The lease lives on for its remaining time. */
@@ -187,8 +185,7 @@ export const leases = {
    * Revokes a lease and deletes its keys, unless more or other ones are attached than were confirmed (null: any number).
    * LEASE_NOT_FOUND; OTHER_CLUSTER when another cluster answers than the one where the keys were counted.
    */
-  revoke: procedure
-    .input(v.object({ ...ofLease, confirmed: v.nullable(count), checksum, ...readFrom.entries }))
+  revoke: writing(v.object({ ...ofLease, confirmed: v.nullable(count), checksum, ...readFrom.entries }), ({ connection, id, confirmed }) => ({ action: 'revokeLease', to: connection, subject: leaseText(id), count: confirmed }))
     .output(revokeResult),
   /**
    * Marks the leases that a list shows now, in place of those marked before, and counts them. The list's search has not looked at
@@ -203,5 +200,5 @@ export const leases = {
     .input(v.object(ofList))
     .output(v.object({ keys: count, checksum, isAll: v.boolean() })),
   /** Starts a job that revokes the marked leases, and none that came later. NOT_FOUND when the list has no marks. */
-  revokeMarked: procedure.input(v.object(ofList)).output(v.object({ job: v.string() })),
+  revokeMarked: writing(v.object(ofList), (input) => ({ action: 'revokeLeases', to: { kind: 'leaseList', id: input.list } })).output(v.object({ job: v.string() })),
 };

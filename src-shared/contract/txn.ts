@@ -2,8 +2,9 @@ import * as v from 'valibot';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
 import { count, decimal, int64 } from './base/numbers';
-import { procedure } from './base/procedures';
+import { procedure, writing } from './base/procedures';
 import { readFrom } from './base/read-from';
+import type { IntendedKey, WriteIntent } from './base/writes';
 import { valuePreview } from './values';
 
 /** The most comparisons, and the most operations of a branch: etcd's default for `--max-txn-ops`. */
@@ -163,6 +164,17 @@ export type RunRequest = v.InferOutput<typeof runRequest>;
 const runResult = v.variant('kind', [done, question, v.object({ kind: v.literal('flawed'), flaw })]);
 export type RunResult = v.InferOutput<typeof runResult>;
 
+/** The first call of a transaction that deletes a range only counts the keys, so the question comes with the second. */
+function intentOf({ connection, transaction: { success, failure }, confirmed }: RunRequest): WriteIntent | null {
+  const writes = [...success, ...failure].filter((each) => each.kind !== 'get');
+  const ranges = writes.filter((each) => each.kind === 'del' && each.span.kind !== 'key');
+  if (writes.length === 0 || (ranges.length > 0 && !confirmed)) return null;
+  const keys = writes
+    .filter((each) => !ranges.includes(each))
+    .map((each): IntendedKey => ({ key: each.key, value: each.kind === 'put' ? (each.value ?? 'kept') : null }));
+  return { action: 'txn', to: connection, keys, count: ranges.length > 0 ? null : keys.length };
+}
+
 const reading = v.union([v.object({ transaction }), v.object({ mistake })]);
 export type Reading = v.InferOutput<typeof reading>;
 
@@ -176,5 +188,5 @@ export const txn = {
    * Runs a transaction. One that deletes a range or cannot be undone is not sent at first: the answer is `confirm`, and the caller
    * repeats the call with that answer's `confirmation`.
    */
-  run: procedure.input(runRequest).output(runResult),
+  run: writing(runRequest, intentOf).output(runResult),
 };

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { count } from './base/numbers';
-import { live, procedure } from './base/procedures';
+import { live, procedure, writing } from './base/procedures';
 import { clusterId } from './base/read-from';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
@@ -165,8 +165,7 @@ export const workload = {
   /** The connection's workload, the one that runs or the last one; null when there was none. */
   watch: live(connection, v.object({ run: v.nullable(workloadRun) })),
   /** WORKLOAD_RUNNING; READ_ONLY; OTHER_CLUSTER; NOT_FOUND for an unknown endpoint; and as granting a lease fails. */
-  start: procedure
-    .input(v.object({ connection: connectionRef, clusterId, plan: workloadPlan }))
+  start: writing(v.object({ connection: connectionRef, clusterId, plan: workloadPlan }), (input) => ({ action: 'workload', to: input.connection }))
     .output(v.void()),
   /** Resolves when it has ended. */
   stop: procedure.input(connection).output(v.void()),

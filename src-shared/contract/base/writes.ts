@@ -33,10 +33,16 @@ const writeAction = v.picklist([
 ]);
 export type WriteAction = v.InferOutput<typeof writeAction>;
 
-/** A key and what it becomes; a null `value` deletes it. */
-export interface KeyWrite {
+/** The most keys that a question lists. */
+export const MAX_ASKED_KEYS = 20;
+
+/** A key and what it becomes. */
+export interface IntendedKey {
   readonly key: Uint8Array;
-  readonly value: Uint8Array | null;
+  /** null deletes the key. */
+  readonly value: Uint8Array | null | 'kept' | 'unknown';
+  /** The other key of a move. A value that is secret under one name stays hidden under the other. */
+  readonly twin?: Uint8Array;
 }
 
 /** What the engine holds under an ID, and whose connection it knows: a plan, a change of the journal, or a list of leases. */
@@ -51,9 +57,9 @@ export interface WriteIntent {
   readonly to: ConnectionRef | WriteHandle;
   /** The folder, lease, member, user or role concerned, as shown. Never a secret. */
   readonly subject?: string;
-  readonly keys?: readonly KeyWrite[];
-  /** How many keys or leases are concerned, when `keys` does not list them. */
-  readonly count?: number;
+  readonly keys?: readonly IntendedKey[];
+  /** How many keys or leases are concerned, when `keys` does not list them all; null when that is not known. */
+  readonly count?: number | null;
 }
 
 /** `masked` is what is shown until the user asks for the secrets; absent when there are none. */
