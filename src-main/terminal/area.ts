@@ -1,10 +1,13 @@
 import { join } from 'node:path';
 import type { HostCapabilities } from '../base/host/capabilities';
+import { derived } from '../base/live';
 import type { Log } from '../base/log';
 import type { Connections } from '../connections/connections';
+import type { Locks } from '../guards/locks';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
+import { guardedShell } from './guarded-shell';
 import { loadNodePty } from './node-pty';
 import { Terminals } from './terminals';
 
@@ -32,18 +35,23 @@ interface Needs {
   readonly dataFolder: string;
   readonly host: Pick<HostCapabilities, 'terminal'>;
   readonly connections: Pick<Connections, 'shell'>;
+  readonly locks: Locks;
   readonly log: Log;
 }
 
 /** Registers the area of terminals. */
 export async function terminalArea(
-  { dataFolder, host, connections, log }: Needs,
+  { dataFolder, host, connections, locks, log }: Needs,
   os: Implementer['terminal'],
 ) {
   const terminals = await Terminals.open({
     folder: join(dataFolder, 'terminal'),
     allowed: host.terminal,
-    shellFor: (connection, member) => connections.shell(connection, member),
+    shellFor: async (connection, member) => {
+      const shell = await connections.shell(connection, member);
+      if (connection.kind === 'local') return shell;
+      return guardedShell(shell, derived(locks, () => locks.isLocked(connection)));
+    },
     load: loadNodePty,
     log,
   });

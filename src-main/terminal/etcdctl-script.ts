@@ -1,9 +1,13 @@
 import { texts } from '../base/texts';
 import type { ConnectionShell } from '../connections/remote-shell';
-import type { LiveEndpoints } from './live-endpoints';
+import type { LiveFile } from './live-file';
+import { refusingWrites } from './lock-script';
+import { quote } from './quote';
 
-export type ScriptOptions = Partial<Pick<ConnectionShell, 'timeoutMs' | 'signsInAt' | 'env'>>;
-type AskedFile = Pick<LiveEndpoints, 'file' | 'atStart'>;
+type AskedFile = Pick<LiveFile, 'file' | 'atStart'>;
+export interface ScriptOptions extends Partial<Pick<ConnectionShell, 'timeoutMs' | 'signsInAt' | 'env'>> {
+  readonly lock?: AskedFile | undefined;
+}
 
 /**
  * The flags of etcdctl 3.4 to 3.7 that also have a variable (`etcdctl --help`, GLOBAL OPTIONS), and their short forms.
@@ -91,19 +95,19 @@ function restoring(variable: string): string {
  * that is given, for this call alone. With another user the connection's password goes, too. With `live`, it asks the
  * endpoints in that file at each call, unless the user chose others. With `timeoutMs`, etcdctl waits that long, unless
  * the user says how long. With `signsInAt`, the password is dropped when the user or `--cluster` names another
- * endpoint, and when `--debug` would print it. The script itself holds no secret.
+ * endpoint, and when `--debug` would print it. With `lock`, it refuses writes while that file says so. The script itself holds no secret.
  */
 export function etcdctlScript(
   etcdctl: string,
   live: AskedFile | null,
-  { timeoutMs, signsInAt, env }: ScriptOptions = {},
+  { timeoutMs, signsInAt, env, lock }: ScriptOptions = {},
 ): string {
   const branches = flags.map(
     ([long, short]) => `  ${patterns(long, short)}) quorate_hide ${variables(long)} ;;`,
   );
   // What follows `--` belongs to a command that etcdctl starts, or is a key.
   return `#!/bin/sh
-${HIDING}${ownPassword(env?.['ETCDCTL_USER'])}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}${signsInAt ? keepingPassword(etcdctl, signsInAt) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
+${lock ? refusingWrites(lock) : ''}${HIDING}${ownPassword(env?.['ETCDCTL_USER'])}${timeoutMs === undefined ? '' : forSlowLink(timeoutMs)}${signsInAt ? keepingPassword(etcdctl, signsInAt) : ''}# A flag wins over the variable of the connection: etcdctl itself refuses to have both.
 for quorate_word do
   case $quorate_word in
   --) break ;;
@@ -203,7 +207,7 @@ function fromFile({ file, atStart }: AskedFile): string {
   return `# The endpoints follow the cluster, unless others are set.
 if [ "\${ETCDCTL_ENDPOINTS-}" = ${quote(atStart)} ] && read -r quorate_endpoints 2>/dev/null <${quote(file)}; then
   ETCDCTL_ENDPOINTS=$quorate_endpoints
-  case $quorate_endpoints in unix:*) echo ${quote(texts.noEndpoint)} >&2 ;; esac
+  case $quorate_endpoints in *,*) ;; unix:///*) [ -e "\${quorate_endpoints#unix://}" ] || echo ${quote(texts.noEndpoint)} >&2 ;; esac
 fi
 unset quorate_endpoints
 `;
@@ -249,9 +253,6 @@ esac
 `;
 }
 
-function quote(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
-}
 
 function patterns(long: string, short?: string): string {
   const both = `--${long} | --${long}=*`;

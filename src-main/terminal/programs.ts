@@ -4,7 +4,12 @@ import { isUntrustedPath } from '../base/files/owner';
 import { PRIVATE_FOLDER } from '../base/files/modes';
 import type { ConnectionShell } from '../connections/remote-shell';
 import { etcdctlScript, type ScriptOptions } from './etcdctl-script';
-import type { LiveEndpoints } from './live-endpoints';
+import type { LiveFile } from './live-file';
+
+/** Whether a terminal's `etcdctl` is our script: see `linkPrograms`. */
+export function hasWrapper(etcdctl: string | null, platform: NodeJS.Platform): boolean {
+  return etcdctl !== null && platform !== 'win32';
+}
 
 /**
  * Returns the folder that comes first on a terminal's PATH. That is `bin`, which gets only the given `etcdctl` and the `etcdutl`
@@ -17,10 +22,10 @@ import type { LiveEndpoints } from './live-endpoints';
 export async function linkPrograms(
   bin: string,
   { etcdctl, ...shell }: Pick<ConnectionShell, 'etcdctl'> & ScriptOptions,
-  live: LiveEndpoints | null,
+  live: LiveFile | null,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
-  if (etcdctl !== null && platform === 'win32') return dirname(etcdctl);
+  if (etcdctl !== null && !hasWrapper(etcdctl, platform)) return dirname(etcdctl);
   await mkdir(bin, { recursive: true, mode: PRIVATE_FOLDER });
   if (etcdctl === null) return bin;
   await writeFile(join(bin, 'etcdctl'), etcdctlScript(etcdctl, live, shell), { mode: 0o700 });

@@ -10,6 +10,7 @@ import {
   shPrompt,
   zshPrompt,
 } from './prompt';
+import { quote } from './quote';
 import type { Shell } from './shell';
 
 /** Characters of a name that a prompt shows, at most. */
@@ -174,6 +175,3 @@ function promptName({ name }: Prompt): string {
   return visibleLine(name).slice(0, MAX_NAME_LENGTH);
 }
 
-function quote(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
-}

@@ -13,7 +13,6 @@ import {
   type TerminalsState,
 } from '@shared/contract/terminal';
 import { foreignVariables } from '@shared/etcd/variables';
-import type { ConnectionShell } from '../connections/remote-shell';
 import { Failure } from '../base/failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
@@ -21,7 +20,8 @@ import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
 import { conPty } from './conpty';
 import { shellEnvironment } from './environment';
-import { LiveEndpoints } from './live-endpoints';
+import type { GuardedShell } from './guarded-shell';
+import { LiveFile } from './live-file';
 import { linkPrograms } from './programs';
 import type { PtyStart, Size, SpawnPty } from './pty';
 import { sessionOf } from './session';
@@ -35,7 +35,7 @@ export interface TerminalsOptions {
   /** Whether terminals are allowed: see `HostCapabilities`. */
   readonly allowed: boolean;
   /** What a shell for `connection` needs, for `member` only or for all endpoints. Throws NOT_FOUND. */
-  readonly shellFor: (connection: ConnectionRef, member: string | null) => Promise<ConnectionShell>;
+  readonly shellFor: (connection: ConnectionRef, member: string | null) => Promise<GuardedShell>;
   /** Loads the pseudo-terminal support. Throws TERMINAL_UNAVAILABLE. */
   readonly load: () => Promise<SpawnPty>;
   readonly log: Log;
@@ -50,7 +50,7 @@ const ENGINE_GRACE_MS = 1000;
 interface Opened {
   readonly info: Omit<TerminalInfo, 'exit'>;
   readonly terminal: Terminal;
-  readonly liveNotes: ConnectionShell['liveNotes'];
+  readonly liveNotes: GuardedShell['liveNotes'];
   /** Its folder, and what is kept up to date in it. */
   readonly parts: DisposableStore;
 }
@@ -167,7 +167,7 @@ export class Terminals implements Disposable {
   /** Prepares the environment and files for a shell. */
   async #prepare(
     folder: string,
-    given: ConnectionShell,
+    given: GuardedShell,
     parts: DisposableStore,
   ): Promise<{ shell: Shell; start: Omit<PtyStart, 'size'> }> {
     const base = this.#options.env ?? process.env;
@@ -179,9 +179,10 @@ export class Terminals implements Disposable {
     const atStart = given.env['ETCDCTL_ENDPOINTS'] ?? '';
     const { log } = this.#options;
     const live = given.endpoints
-      ? parts.add(new LiveEndpoints(join(folder, 'endpoints'), atStart, given.endpoints, log))
+      ? parts.add(new LiveFile(join(folder, 'endpoints'), atStart, given.endpoints, log))
       : null;
-    const bin = await linkPrograms(join(folder, 'bin'), given, live);
+    const lock = given.lock && parts.add(new LiveFile(join(folder, 'lock'), given.lock.value, given.lock, log));
+    const bin = await linkPrograms(join(folder, 'bin'), { ...given, lock }, live);
     const setting = { bin, env: given.env, unset: foreignVariables(given.env), prompt: given.prompt };
     const { args, env, files } = shellStart(shell, folder, setting, {
       login: platform === 'darwin',

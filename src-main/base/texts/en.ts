@@ -51,6 +51,8 @@ export const en = {
     'etcdctl has no endpoint to ask: no node runs, the connection was deleted, or its endpoints are different clusters. If it waits, press Ctrl+C.',
   passwordKept:
     'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS, or a flag lacks its value. --cluster uses the addresses that the members advertise. Use --user to sign in there.',
+  terminalLocked:
+    'Quorate did not run this command: the connection is locked, and the command may write. Choose “Unlock for 10 minutes” in the top bar, then run it again.',
   passwordNotPrinted: 'Quorate left out the password, because --debug would print it.',
 
   crashed: {

@@ -5,30 +5,30 @@ import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
 import type { Log } from '../base/log';
 
-/** A file with the current endpoints on one line, as in ETCDCTL_ENDPOINTS, for the etcdctl of a terminal. */
-export class LiveEndpoints implements Disposable {
-  readonly #endpoints: Live<string>;
+/** A file whose one line follows a state, for the etcdctl of a terminal. */
+export class LiveFile implements Disposable {
+  readonly #line: Live<string>;
   readonly #following: Disposable;
   #written = '';
 
   /**
-   * Writes `file`, and again at each change until it is disposed of, which blocks for a few ms each time. `atStart` is
-   * the terminal's own ETCDCTL_ENDPOINTS: with another value, the user chose the endpoints. Throws the system's error
-   * when the first write fails. A later failure is logged, and the next change writes again.
+   * Writes `file`, and again at each change until it is disposed of, which blocks for a few ms each time. `atStart` is what the
+   * terminal began with. Throws the system's error when the first write fails. A later failure is logged, and the next
+   * change writes again.
    */
   constructor(
     readonly file: string,
     readonly atStart: string,
-    endpoints: Live<string>,
+    line: Live<string>,
     log: Log,
   ) {
-    this.#endpoints = endpoints;
+    this.#line = line;
     this.#write();
-    this.#following = endpoints.onChange(() => {
+    this.#following = line.onChange(() => {
       try {
         this.#write();
       } catch (error) {
-        log.warn('the endpoints of a terminal could not be written', { reason: errorText(error) });
+        log.warn('a file of a terminal could not be written', { file, reason: errorText(error) });
       }
     });
   }
@@ -38,7 +38,7 @@ export class LiveEndpoints implements Disposable {
   }
 
   #write(): void {
-    const { value } = this.#endpoints;
+    const { value } = this.#line;
     if (value === this.#written) return;
     assertFolderIsOurs(this.file);
     writeAtomically(this.file, `${value}\n`);
