@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import {
   ENDED_JOBS,
@@ -73,6 +74,14 @@ export class Jobs implements Disposable {
   /** How many jobs would leave a part of their changes if they were cancelled now. */
   get halfDone(): number {
     return this.#state.value.jobs.filter(isHalfDone).length;
+  }
+
+  /** Whether a job that writes to that connection runs, or is still ending. */
+  isWriting(to: ConnectionRef): boolean {
+    return this.#state.value.jobs.some(
+      ({ kind, status, connection }) =>
+        kind in LEAVES_CHANGES && status.state === 'running' && isDeepStrictEqual(connection, to),
+    );
   }
 
   /** Starts a job and returns at once. After `dispose`, the job is cancelled as it starts. */

@@ -19,11 +19,6 @@ export class WriteDeclined extends ORPCError<'NOT_SENT', { action: string }> {
   constructor(action: string) {
     super('NOT_SENT', { data: { action } });
   }
-
-  /** oRPC's own check would take every error of the contract for one of these. */
-  static override [Symbol.hasInstance](error: unknown): boolean {
-    return Object.prototype.isPrototypeOf.call(WriteDeclined.prototype, Object(error) as object);
-  }
 }
 
 /**

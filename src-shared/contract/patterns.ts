@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { fromText } from '../bytes';
+import { bytesOf } from '../patterns/text';
 import { live, procedure, writing } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';
@@ -142,12 +143,6 @@ const configChange = v.object({
 });
 export type ConfigChange = v.InferOutput<typeof configChange>;
 
-/** For a text that `escaped` has accepted. */
-function unescaped(text: string): Uint8Array {
-  const parsed = fromText(text);
-  return parsed.ok ? parsed.bytes : new Uint8Array();
-}
-
 /** The most leases in one call of `timeLeft`. */
 export const MAX_ASKED = 50;
 
@@ -168,7 +163,7 @@ export const patterns = {
       v.array(v.union([v.object({ left: v.number(), ttl: v.number() }), v.picklist(['ended', 'unknown'])])),
     ),
   /** Writes all edits in one transaction, or none. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX, PREFIX_TOO_LARGE, and as a put fails. */
-  change: writing(configChange, (input) => ({ action: 'edit', to: input.connection, subject: input.prefix, keys: input.edits.map(({ name, value }) => ({ key: unescaped(input.prefix + name), value: value === null ? null : unescaped(value) })) })).output(changeResult),
+  change: writing(configChange, (input) => ({ action: 'edit', to: input.connection, subject: input.prefix, keys: input.edits.map(({ name, value }) => ({ key: bytesOf(input.prefix + name), value: value === null ? null : bytesOf(value) })) })).output(changeResult),
 
   playgrounds: live(v.object(connection), playgrounds),
   /** Does nothing while that playground runs. Fails as granting a lease and writing a key do. */
