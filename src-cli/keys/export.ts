@@ -8,7 +8,7 @@ import { withConnections } from '../clusters/with-connection';
 import type { Invocation, Run } from '../frame/action';
 import { CommandError, FINE } from '../frame/exit';
 import { texts } from '../texts/index';
-import { askYes, canAsk, engineFor } from './ask';
+import { askYes, canAsk, engineFor } from '../frame/ask';
 import { outputFile } from './files';
 import { type PrefixPlace, prefixPlace } from './place';
 import { connectionSource, type FileOptions, formatAmong, formatOptionsOf } from './sources';

@@ -8,7 +8,7 @@ import { type Reach, withConnections } from '../clusters/with-connection';
 import type { Invocation } from '../frame/action';
 import { CommandError, FINDING, FINE } from '../frame/exit';
 import { texts } from '../texts/index';
-import { askYes, canAsk, engineFor } from './ask';
+import { askYes, canAsk, engineFor } from '../frame/ask';
 import { countsOf, DIFFERENCES, differencesIn, differingRows, makePlan, SIGNS } from './plan';
 import type { FileOptions } from './sources';
 
@@ -87,7 +87,8 @@ async function confirm(engine: EngineClient, plan: ReadyPlan, name: string, invo
 
 async function apply(engine: EngineClient, plan: ReadyPlan, name: string, invocation: Invocation) {
   const { output, signal } = invocation;
-  const { job } = await engine.changes.apply({ plan: plan.plan });
+  // The user has answered the question, or has given --yes.
+  const { job } = await engine.changes.apply({ plan: plan.plan }, { context: { confirmed: true } });
   const ended = await followJob(engine, job, invocation);
   if (ended.kind === 'applyChange' && ended.status.state === 'done') {
     const { written, count: skipped, first = '' } = ended.status.result;

@@ -1,5 +1,6 @@
 import { clusters } from './en-clusters';
 import { drill } from './en-drill';
+import { guards } from './en-guards';
 import { open, serve } from './en-hosts';
 import { keys } from './en-keys';
 
@@ -7,6 +8,7 @@ import { keys } from './en-keys';
 export const en = {
   clusters,
   drill,
+  guards,
   keys,
   open,
   serve,

@@ -3,6 +3,7 @@ import { createORPCClient } from '@orpc/client';
 import type { ContractRouterClient } from '@orpc/contract';
 import { RPCHandler } from '@orpc/server/message-port';
 import { linkOver } from '../../src-renderer/rpc/wire';
+import type { Confirmable } from '@shared/contract/base/writes';
 import type { contract } from '@shared/contract/contract';
 import { keyProtocol, SOCKET_PROTOCOL } from '@shared/session-key';
 import { WebSocket } from 'ws';
@@ -13,7 +14,7 @@ import { wire as engineWire } from '../../src-main/rpc/wire';
 import type { ServedRouter } from '../../src-main/areas';
 import { startServer } from '../../src-main/serve/server';
 
-export type Client = ContractRouterClient<typeof contract>;
+export type Client = ContractRouterClient<typeof contract, Confirmable>;
 
 /** One window's connection to the engine. */
 export interface Link {

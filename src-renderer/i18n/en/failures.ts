@@ -351,7 +351,7 @@ export default {
   },
   READ_ONLY: {
     what: 'This connection is read-only, so nothing was sent.',
-    next: 'Choose “Unlock for 10 minutes” in the top bar, or change the connection’s access.',
+    next: 'Choose “Unlock for 10 minutes” in the window’s top bar, or change the connection’s access.',
   },
   CONFIRMATION_NEEDED: {
     what: '“{name}” asks before each write, so nothing was sent.',

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { visibleLine } from '@shared/visible-text';
 import { followEngine, withEngine } from '../../src-main/control/client';
-import type { Invocation } from '../frame/action';
+import type { Invocation } from './action';
 import { texts } from '../texts/index';
 
 export function canAsk(): boolean {
