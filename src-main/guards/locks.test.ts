@@ -1,0 +1,40 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { LiveValue } from '../base/live';
+import type { ConnectionRecord } from '../connections/records';
+import { Locks } from './locks';
+
+const connection = { kind: 'remote', id: 'saved' } as const;
+const copy = { kind: 'remote', id: 'copy' } as const;
+let locks: Locks;
+let published: number[];
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  locks = new Locks({
+    recordOf: () => ({ access: 'read-only' }) as ConnectionRecord,
+    originOf: () => connection.id,
+    state: new LiveValue({ connections: [], secretsKept: false, problem: null }),
+  });
+  published = [];
+  locks.onChange(() => published.push(locks.value.unlocked.length));
+  locks.unlock(connection);
+});
+afterEach(async () => {
+  await locks.dispose();
+  vi.useRealTimers();
+});
+
+it('an unlock ends after ten minutes, also for an unsaved copy of the connection', () => {
+  vi.advanceTimersByTime(599_000);
+  expect([locks.accessOf(connection), locks.accessOf(copy)]).toEqual(['confirm', 'confirm']);
+  vi.advanceTimersByTime(1000);
+  expect([locks.accessOf(connection), locks.accessOf(copy)]).toEqual(['read-only', 'read-only']);
+  expect(published).toEqual([1, 0]);
+});
+
+it('the time that the machine sleeps counts', () => {
+  vi.setSystemTime(Date.now() + 3_600_000);
+  expect(locks.isLocked(connection)).toBe(true);
+  vi.advanceTimersByTime(1000);
+  expect(published).toEqual([1, 0]);
+});
