@@ -6,12 +6,14 @@ import { Locks } from './locks';
 const connection = { kind: 'remote', id: 'saved' } as const;
 const copy = { kind: 'remote', id: 'copy' } as const;
 let locks: Locks;
+let record: Partial<ConnectionRecord> | undefined;
 let published: number[];
 
 beforeEach(() => {
   vi.useFakeTimers();
+  record = { access: 'read-only', endpoints: ['http://a:1'] };
   locks = new Locks({
-    recordOf: () => ({ access: 'read-only' }) as ConnectionRecord,
+    recordOf: () => record as ConnectionRecord | undefined,
     originOf: () => connection.id,
     state: new LiveValue({ connections: [], secretsKept: false, problem: null }),
   });
@@ -34,7 +36,16 @@ it('an unlock ends after ten minutes, also for an unsaved copy of the connection
 
 it('the time that the machine sleeps counts', () => {
   vi.setSystemTime(Date.now() + 3_600_000);
-  expect(locks.isLocked(connection)).toBe(true);
+  expect(locks.closed(connection.id).value).toBe(true);
   vi.advanceTimersByTime(1000);
   expect(published).toEqual([1, 0]);
+});
+
+it('a terminal stays locked when its connection leads elsewhere or is deleted', () => {
+  const closed = locks.closed(connection.id);
+  expect(closed.value).toBe(false);
+  record = { access: 'read-write', endpoints: ['http://b:1'] };
+  expect(closed.value).toBe(true);
+  record = undefined;
+  expect(closed.value).toBe(true);
 });

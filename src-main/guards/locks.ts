@@ -5,7 +5,7 @@ import { type GuardsState, UNLOCK_MINUTES, unlockedAccess } from '@shared/contra
 import { Failure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
-import type { Live } from '../base/live';
+import { derived, type Live } from '../base/live';
 import type { RemoteConnections } from '../connections/remotes';
 
 type Remotes = Pick<RemoteConnections, 'recordOf' | 'originOf' | 'state'>;
@@ -52,14 +52,15 @@ export class Locks implements Live<GuardsState>, Disposable {
     return this.isUnlocked(connection.id) ? unlockedAccess(access) : access;
   }
 
-  /** Whether a connection has a lock, and it is closed. */
-  isLocked(connection: ConnectionRef): boolean {
-    return this.hasLock(connection) && connection.kind === 'remote' && !this.isUnlocked(connection.id);
-  }
-
-  hasLock(connection: ConnectionRef): boolean {
-    const record = connection.kind === 'remote' ? this.remotes.recordOf(connection.id) : undefined;
-    return record !== undefined && record.access !== 'read-write';
+  /**
+   * Whether a connection has a lock that is closed, for something that keeps today's endpoints. If it has a lock now, that stays closed
+   * once the connection is deleted or leads elsewhere.
+   */
+  closed(id: string): Live<boolean> {
+    const [hadLock, place] = [this.#hasLock(id), this.#placeOf(id)];
+    return derived(this, () =>
+      isDeepStrictEqual(place, this.#placeOf(id)) ? this.#hasLock(id) && !this.isUnlocked(id) : hadLock,
+    );
   }
 
   /** See `guards.unlock` in the contract. */
@@ -67,7 +68,7 @@ export class Locks implements Live<GuardsState>, Disposable {
     if (connection.kind === 'local') return;
     const { id } = connection;
     if (!this.remotes.recordOf(id)) throw new Failure('NOT_FOUND', { what: 'connection', name: id });
-    if (!this.hasLock(connection)) return;
+    if (!this.#hasLock(id)) return;
     const origin = this.remotes.originOf(id);
     this.#unlocks.set(origin, { until: Date.now() + UNLOCK_MINUTES * 60_000, settings: this.#settingsOf(origin) });
     this.#publish();
@@ -81,9 +82,18 @@ export class Locks implements Live<GuardsState>, Disposable {
     return this.#parts.dispose();
   }
 
+  #hasLock(id: string): boolean {
+    return (this.remotes.recordOf(id)?.access ?? 'read-write') !== 'read-write';
+  }
+
+  #placeOf(id: string): unknown {
+    const record = this.remotes.recordOf(id);
+    return record && [record.endpoints, record.route];
+  }
+
   #settingsOf(id: string): unknown {
     const record = this.remotes.recordOf(id);
-    return record && [record.access, record.endpoints, record.route, record.namespace];
+    return [this.#placeOf(id), record?.access, record?.namespace];
   }
 
   #publish(): void {

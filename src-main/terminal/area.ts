@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import type { HostCapabilities } from '../base/host/capabilities';
-import { derived } from '../base/live';
 import type { Log } from '../base/log';
 import type { Connections } from '../connections/connections';
 import type { Locks } from '../guards/locks';
@@ -35,7 +34,7 @@ interface Needs {
   readonly dataFolder: string;
   readonly host: Pick<HostCapabilities, 'terminal'>;
   readonly connections: Pick<Connections, 'shell'>;
-  readonly locks: Locks;
+  readonly locks: Pick<Locks, 'closed'>;
   readonly log: Log;
 }
 
@@ -49,8 +48,7 @@ export async function terminalArea(
     allowed: host.terminal,
     shellFor: async (connection, member) => {
       const shell = await connections.shell(connection, member);
-      if (connection.kind === 'local') return shell;
-      return guardedShell(shell, derived(locks, () => locks.isLocked(connection)));
+      return connection.kind === 'local' ? shell : guardedShell(shell, locks.closed(connection.id));
     },
     load: loadNodePty,
     log,
