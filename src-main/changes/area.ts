@@ -43,7 +43,9 @@ export function changesArea(needs: Needs, os: Implementer['changes']) {
   return {
     router,
     handles: {
- plan: (id) => intendedByPlan(plans.get(id)), change: (id) => intendedByUndo(journal.ended(id)) },
+      plan: (id) => intendedByPlan(plans.get(id)),
+      change: (id) => intendedByUndo(journal.ended(id)),
+    },
     retain: (isThere) => journal.retain(isThere),
     dispose: () => plans.dispose(),
   } satisfies Area<unknown>;

@@ -19,11 +19,19 @@ export function intendedByUndo({ change, rows, unsure }: JournalEntry): Resolved
   const { connection, subject, undo } = change;
   if (!rows || (undo !== 'possible' && undo !== 'undone')) throw new Failure('CANNOT_UNDO', {});
   const written = rows.where((index) => rows.is(index, 'written') || unsure.has(index));
-  return { connection, subject, ...keysOf(rows, written, ({ before }) => before && (before.value ?? 'unknown')) };
+  return {
+    connection,
+    subject,
+    ...keysOf(rows, written, ({ before }) => before && (before.value ?? 'unknown')),
+  };
 }
 
 /** A move counts as two keys. */
-function keysOf(rows: Rows, indexes: Uint32Array, valueOf: (write: KeyWrite) => Uint8Array | null | 'unknown') {
+function keysOf(
+  rows: Rows,
+  indexes: Uint32Array,
+  valueOf: (write: KeyWrite) => Uint8Array | null | 'unknown',
+) {
   const keys = [...indexes.subarray(0, MAX_ASKED_KEYS)].flatMap((index) => {
     const writes = writesOf(rows.at(index));
     return writes.map((write) => {

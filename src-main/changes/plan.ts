@@ -156,7 +156,9 @@ export class Plan implements Disposable {
   }
 
   async #isReadOnly(connection: ConnectionRef): Promise<boolean> {
-    return connection.at !== undefined || (await this.needs.connections.spec(connection)).access === 'read-only';
+    return (
+      connection.at !== undefined || (await this.needs.connections.spec(connection)).access === 'read-only'
+    );
   }
 
   async #layOut(planned: Planned): Promise<void> {

@@ -16,7 +16,9 @@ export async function keyDiffs(
 ): Promise<KeyDiff[]> {
   const signal = AbortSignal.any([AbortSignal.timeout(READ_MS), ...(cancelled ? [cancelled] : [])]);
   const read = await Promise.all(
-    keys.slice(0, MAX_ASKED_KEYS).map(async (each) => ({ ...each, now: await valueOf(client, each.key, signal) })),
+    keys
+      .slice(0, MAX_ASKED_KEYS)
+      .map(async (each) => ({ ...each, now: await valueOf(client, each.key, signal) })),
   );
   let room = MAX_VALUE;
   return read.map(({ key, value, twin, now }) => {

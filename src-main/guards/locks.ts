@@ -70,12 +70,16 @@ export class Locks implements Live<GuardsState>, Disposable {
     if (!this.remotes.recordOf(id)) throw new Failure('NOT_FOUND', { what: 'connection', name: id });
     if (!this.#hasLock(id)) return;
     const origin = this.remotes.originOf(id);
-    this.#unlocks.set(origin, { until: Date.now() + UNLOCK_MINUTES * 60_000, settings: this.#settingsOf(origin) });
+    this.#unlocks.set(origin, {
+      until: Date.now() + UNLOCK_MINUTES * 60_000,
+      settings: this.#settingsOf(origin),
+    });
     this.#publish();
   }
 
   lock(connection: ConnectionRef): void {
-    if (connection.kind === 'remote' && this.#unlocks.delete(this.remotes.originOf(connection.id))) this.#publish();
+    if (connection.kind === 'remote' && this.#unlocks.delete(this.remotes.originOf(connection.id)))
+      this.#publish();
   }
 
   dispose(): Promise<void> {
@@ -98,7 +102,8 @@ export class Locks implements Live<GuardsState>, Disposable {
 
   #publish(): void {
     for (const [id, { settings }] of this.#unlocks)
-      if (!this.isUnlocked(id) || !isDeepStrictEqual(settings, this.#settingsOf(id))) this.#unlocks.delete(id);
+      if (!this.isUnlocked(id) || !isDeepStrictEqual(settings, this.#settingsOf(id)))
+        this.#unlocks.delete(id);
     clearInterval(this.#timer);
     if (this.#unlocks.size > 0) this.#timer = setInterval(() => this.#expire(), LOOK_MS).unref();
     this.#listeners.emit();

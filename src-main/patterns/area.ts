@@ -61,5 +61,8 @@ export function patternsArea(
     fence: os.fence.handler(({ input }) => playground(input).fence(input.checksTokens)),
   };
   return {
- router, isWriting: (connection) => patterns.find(connection)?.hasPlayground ?? false, retain: (isThere) => patterns.retain(isThere) } satisfies Area<unknown>;
+    router,
+    isWriting: (connection) => patterns.find(connection)?.hasPlayground ?? false,
+    retain: (isThere) => patterns.retain(isThere),
+  } satisfies Area<unknown>;
 }

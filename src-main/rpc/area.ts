@@ -15,7 +15,9 @@ export interface Area<Router> {
   /** Disposes of what belongs to connections that are gone. */
   readonly retain?: (isThere: (connection: ConnectionRef) => boolean) => void | Promise<void>;
   /** For a write that names only something of this area: says what it writes, and where. Throws when that is gone. */
-  readonly handles?: Partial<Record<WriteHandle['kind'], (id: string) => ResolvedWrite | Promise<ResolvedWrite>>>;
+  readonly handles?: Partial<
+    Record<WriteHandle['kind'], (id: string) => ResolvedWrite | Promise<ResolvedWrite>>
+  >;
   /** Whether work that writes to the connection goes on after its call. It may run to its end when the connection is locked. */
   readonly isWriting?: (connection: ConnectionRef) => boolean;
   /** What quitting now would interrupt or lose; null for nothing. */

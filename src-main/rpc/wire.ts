@@ -30,9 +30,10 @@ function readSender<T>({ request: { headers, signal }, next }: Arriving<T>): Pro
 }
 
 /** A transport has one context for all of its calls, so a confirmed call gets a copy. */
-function readConfirmation<Options extends Pick<Arriving<T>, 'request'> & { readonly context: object }, T>(
-  { next, ...options }: Options & { readonly next: (options?: Options) => Promise<T> },
-): Promise<T> {
+function readConfirmation<Options extends Pick<Arriving<T>, 'request'> & { readonly context: object }, T>({
+  next,
+  ...options
+}: Options & { readonly next: (options?: Options) => Promise<T> }): Promise<T> {
   if (options.request.headers['confirmed'] !== 'yes') return next();
   // The compiler cannot see that the rest of a generic object is the object without `next`.
   return next({ ...options, context: { ...options.context, confirmed: true } } as unknown as Options);

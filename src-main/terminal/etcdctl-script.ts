@@ -253,7 +253,6 @@ esac
 `;
 }
 
-
 function patterns(long: string, short?: string): string {
   const both = `--${long} | --${long}=*`;
   return short === undefined ? both : `${both} | -${short}*`;

@@ -23,7 +23,8 @@ export function guardedShell(
   platform = process.platform,
 ): GuardedShell {
   const { etcdctl, prompt, notes } = shell;
-  if (hasWrapper(etcdctl, platform)) return { ...shell, lock: derived(isLocked, (is) => (is ? 'locked' : 'open')) };
+  if (hasWrapper(etcdctl, platform))
+    return { ...shell, lock: derived(isLocked, (is) => (is ? 'locked' : 'open')) };
   if (isLocked.value) {
     const missing = notes.filter(({ kind }) => kind === 'missing');
     return { etcdctl, prompt, env: { ETCDCTL_ENDPOINTS: NOBODY }, notes: [{ kind: 'withheld' }, ...missing] };

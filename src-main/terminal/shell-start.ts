@@ -174,4 +174,3 @@ function keptAll({ env, prompt }: ShellSetting): Record<string, string> {
 function promptName({ name }: Prompt): string {
   return visibleLine(name).slice(0, MAX_NAME_LENGTH);
 }
-

@@ -181,7 +181,8 @@ export class Terminals implements Disposable {
     const live = given.endpoints
       ? parts.add(new LiveFile(join(folder, 'endpoints'), atStart, given.endpoints, log))
       : null;
-    const lock = given.lock && parts.add(new LiveFile(join(folder, 'lock'), given.lock.value, given.lock, log));
+    const lock =
+      given.lock && parts.add(new LiveFile(join(folder, 'lock'), given.lock.value, given.lock, log));
     const bin = await linkPrograms(join(folder, 'bin'), { ...given, lock }, live);
     const setting = { bin, env: given.env, unset: foreignVariables(given.env), prompt: given.prompt };
     const { args, env, files } = shellStart(shell, folder, setting, {

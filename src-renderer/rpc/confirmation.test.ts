@@ -11,7 +11,9 @@ function callAnswered(isAgreed: boolean) {
   const ask = vi.fn(() => Promise.resolve(isAgreed));
   onTestFinished(confirmWritesWith(ask));
   const call = (_path: unknown, _input: unknown, { context }: Sender) =>
-    context.confirmed ? Promise.resolve(context) : Promise.reject(new ORPCError('CONFIRMATION_NEEDED', { data }));
+    context.confirmed
+      ? Promise.resolve(context)
+      : Promise.reject(new ORPCError('CONFIRMATION_NEEDED', { data }));
   return { ask, result: confirming({ call }).call(['keys', 'put'], {}, { context: { sender: 'editor' } }) };
 }
 

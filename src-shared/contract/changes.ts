@@ -106,12 +106,12 @@ const rowCounts = v.object({ new: count, changed: count, removed: count, collisi
 export type RowCounts = v.InferOutput<typeof rowCounts>;
 
 /** How the checked rows will be written. `readOnly`: not at all, because the connection is read-only. */
-const writing = v.variant('kind', [
+const manner = v.variant('kind', [
   v.object({ kind: v.literal('transaction') }),
   v.object({ kind: v.literal('batches'), batches: count }),
   v.object({ kind: v.literal('readOnly') }),
 ]);
-export type Writing = v.InferOutput<typeof writing>;
+export type Writing = v.InferOutput<typeof manner>;
 
 const readyPlan = v.object({
   phase: v.literal('ready'),
@@ -124,7 +124,7 @@ const readyPlan = v.object({
   /** The rows that will be written. At first all but `equal` ones, and collisions only with `overwrite`. */
   checked: rowCounts,
   /** null while it is worked out again, after rows were checked. */
-  writing: v.nullable(writing),
+  writing: v.nullable(manner),
   /** False when the change is larger than `UNDO_BUDGET`. */
   canUndo: v.boolean(),
   /** Whether collisions with `stop` forbid applying it. */
@@ -245,7 +245,10 @@ export const changes = {
   /** The two values of a row. VALUE_TOO_LARGE. */
   values: procedure.input(v.object({ ...ofPlan, index: count })).output(rowValues),
   /** Starts the job that writes the checked rows. A second call returns the same job. KEYS_COLLIDE, READ_ONLY. */
-  apply: writing(v.object(ofPlan), ({ plan }) => ({ action: 'apply', to: { kind: 'plan', id: plan } })).output(started),
+  apply: writing(v.object(ofPlan), ({ plan }) => ({
+    action: 'apply',
+    to: { kind: 'plan', id: plan },
+  })).output(started),
 
   /** The changes of this run, and those that an earlier run left incomplete; the newest first. */
   journal: live(v.object({}), v.array(change)),
@@ -253,7 +256,9 @@ export const changes = {
    * Undoes a change without a review, exactly or not at all: KEYS_CHANGED, LEASE_ENDED, CANNOT_UNDO. To review it, or to go on after
    * such a refusal, plan `undo`. Returns when the job has started.
    */
-  undo: writing(ofChange, (input) => ({ action: 'undo', to: { kind: 'change', id: input.change } })).output(started),
+  undo: writing(ofChange, (input) => ({ action: 'undo', to: { kind: 'change', id: input.change } })).output(
+    started,
+  ),
   /** Takes a change that has ended off the journal, and deletes what was kept of it. */
   forget: procedure.input(ofChange).output(v.void()),
 };

@@ -409,10 +409,16 @@ export const keys = {
    * Writes one key, in one transaction with its guard. REQUEST_TOO_LARGE, LEASE_NOT_FOUND, NO_SPACE,
    * PERMISSION_DENIED.
    */
-  put: writing(v.object({ ...ofKey, value: bytes, lease: leaseChoice, guard, partOf }), ({ connection, key, value }) => ({ action: 'put', to: connection, keys: [{ key, value }] }))
-    .output(putResult),
+  put: writing(
+    v.object({ ...ofKey, value: bytes, lease: leaseChoice, guard, partOf }),
+    ({ connection, key, value }) => ({ action: 'put', to: connection, keys: [{ key, value }] }),
+  ).output(putResult),
   /** Deletes one key, in one transaction with its guard. */
-  remove: writing(v.object({ ...ofKey, guard, partOf }), ({ connection, key }) => ({ action: 'delete', to: connection, keys: [{ key, value: null }] })).output(removeResult),
+  remove: writing(v.object({ ...ofKey, guard, partOf }), ({ connection, key }) => ({
+    action: 'delete',
+    to: connection,
+    keys: [{ key, value: null }],
+  })).output(removeResult),
   /** Counts the keys of a folder, in the cluster. KEY_EMPTY for an empty prefix. */
   countPrefix: procedure.input(v.object({ connection: connectionRef, ...keyFolder.entries })).output(counted),
   /** Whether a folder is within `MAX_UNDONE_FOLDER`. Reads its values up to that size, and none if it has too many keys. */
@@ -424,24 +430,35 @@ export const keys = {
    * count. For `MAX_CHECKED_KEYS` keys at most. OTHER_CLUSTER, WENT_BACK or COUNT_OUTDATED, and nothing is deleted, when the
    * cluster is not the one, or not in the history, in which they were counted.
    */
-  removePrefix: writing(v.object({
-        ...removal,
-        /** The result of `countPrefix` that the user confirmed. */
-        confirmed: v.object({ ...counted.entries, count: v.pipe(count, v.maxValue(MAX_CHECKED_KEYS)) }),
-      }), folderRemoval)
-    .output(removePrefixResult),
+  removePrefix: writing(
+    v.object({
+      ...removal,
+      /** The result of `countPrefix` that the user confirmed. */
+      confirmed: v.object({ ...counted.entries, count: v.pipe(count, v.maxValue(MAX_CHECKED_KEYS)) }),
+    }),
+    folderRemoval,
+  ).output(removePrefixResult),
   /** Starts the job that deletes the keys of a folder in batches, and returns its ID. It fails as `removePrefix`. */
-  removePrefixInBatches: writing(v.object({
-        ...removal,
-        confirmed: counted,
-        scope: prefixRemovalScope,
-      }), folderRemoval)
-    .output(v.object({ job: v.string() })),
+  removePrefixInBatches: writing(
+    v.object({
+      ...removal,
+      confirmed: counted,
+      scope: prefixRemovalScope,
+    }),
+    folderRemoval,
+  ).output(v.object({ job: v.string() })),
   /** The keys of a small folder with their values, at one revision; null when it is beyond `MAX_SUBTREE`. */
   readSubtree: procedure
     .input(v.object({ connection: connectionRef, prefix: bytes }))
     .output(v.nullable(v.array(subtreeKey))),
   /** One transaction. It saves nothing when one of its keys has changed since it was read. */
-  writeSubtree: writing(v.object({ connection: connectionRef, ...subtreeEdit.entries }), ({ connection, prefix, changes }) => ({ action: 'edit', to: connection, subject: toText(prefix), keys: changes }))
-    .output(v.object({ saved: v.boolean(), change })),
+  writeSubtree: writing(
+    v.object({ connection: connectionRef, ...subtreeEdit.entries }),
+    ({ connection, prefix, changes }) => ({
+      action: 'edit',
+      to: connection,
+      subject: toText(prefix),
+      keys: changes,
+    }),
+  ).output(v.object({ saved: v.boolean(), change })),
 };

@@ -163,16 +163,26 @@ export const leases = {
    * Grants a lease of `ttl` seconds, which etcd extends when it is shorter than an election; with `id` null etcd
    * chooses the ID. LEASE_EXISTS, LEASE_TTL_TOO_LARGE, NO_SPACE.
    */
-  grant: writing(v.object({
-        connection: connectionRef,
-        ttl: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
-        id: v.nullable(leaseId),
-      }), ({ connection }) => ({ action: 'grantLease', to: connection }))
-    .output(v.object({ id: leaseId, ttl: v.number() })),
+  grant: writing(
+    v.object({
+      connection: connectionRef,
+      ttl: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+      id: v.nullable(leaseId),
+    }),
+    ({ connection }) => ({ action: 'grantLease', to: connection }),
+  ).output(v.object({ id: leaseId, ttl: v.number() })),
   /** Renews a lease once; returns its new TTL in seconds. LEASE_NOT_FOUND. */
-  keepAliveOnce: writing(v.object(ofLease), ({ connection, id }) => ({ action: 'renewLease', to: connection, subject: leaseText(id) })).output(v.object({ ttl: v.number() })),
+  keepAliveOnce: writing(v.object(ofLease), ({ connection, id }) => ({
+    action: 'renewLease',
+    to: connection,
+    subject: leaseText(id),
+  })).output(v.object({ ttl: v.number() })),
   /** Renews a lease now and keeps renewing it, with or without a window, until told to stop. LEASE_NOT_FOUND. */
-  keepAlive: writing(v.object(ofLease), ({ connection, id }) => ({ action: 'keepAlive', to: connection, subject: leaseText(id) })).output(v.void()),
+  keepAlive: writing(v.object(ofLease), ({ connection, id }) => ({
+    action: 'keepAlive',
+    to: connection,
+    subject: leaseText(id),
+  })).output(v.void()),
   /** Reports the leases of any connection whose renewals fail or have ended. It does not ask etcd. */
   failedRenewals: live(v.object({}), failedRenewals),
   /** Stops keeping a lease alive, or acknowledges that this has ended. The lease lives on for its remaining time. */
@@ -185,8 +195,15 @@ export const leases = {
    * Revokes a lease and deletes its keys, unless more or other ones are attached than were confirmed (null: any number).
    * LEASE_NOT_FOUND; OTHER_CLUSTER when another cluster answers than the one where the keys were counted.
    */
-  revoke: writing(v.object({ ...ofLease, confirmed: v.nullable(count), checksum, ...readFrom.entries }), ({ connection, id, confirmed }) => ({ action: 'revokeLease', to: connection, subject: leaseText(id), count: confirmed }))
-    .output(revokeResult),
+  revoke: writing(
+    v.object({ ...ofLease, confirmed: v.nullable(count), checksum, ...readFrom.entries }),
+    ({ connection, id, confirmed }) => ({
+      action: 'revokeLease',
+      to: connection,
+      subject: leaseText(id),
+      count: confirmed,
+    }),
+  ).output(revokeResult),
   /**
    * Marks the leases that a list shows now, in place of those marked before, and counts them. The list's search has not looked at
    * `unsearched` others. NOT_FOUND.
@@ -200,5 +217,8 @@ export const leases = {
     .input(v.object(ofList))
     .output(v.object({ keys: count, checksum, isAll: v.boolean() })),
   /** Starts a job that revokes the marked leases, and none that came later. NOT_FOUND when the list has no marks. */
-  revokeMarked: writing(v.object(ofList), (input) => ({ action: 'revokeLeases', to: { kind: 'leaseList', id: input.list } })).output(v.object({ job: v.string() })),
+  revokeMarked: writing(v.object(ofList), (input) => ({
+    action: 'revokeLeases',
+    to: { kind: 'leaseList', id: input.list },
+  })).output(v.object({ job: v.string() })),
 };

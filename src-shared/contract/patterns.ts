@@ -163,11 +163,21 @@ export const patterns = {
       v.array(v.union([v.object({ left: v.number(), ttl: v.number() }), v.picklist(['ended', 'unknown'])])),
     ),
   /** Writes all edits in one transaction, or none. SCHEMA_UNUSABLE, SCHEMA_TOO_COMPLEX, PREFIX_TOO_LARGE, and as a put fails. */
-  change: writing(configChange, (input) => ({ action: 'edit', to: input.connection, subject: input.prefix, keys: input.edits.map(({ name, value }) => ({ key: bytesOf(input.prefix + name), value: value === null ? null : bytesOf(value) })) })).output(changeResult),
+  change: writing(configChange, (input) => ({
+    action: 'edit',
+    to: input.connection,
+    subject: input.prefix,
+    keys: input.edits.map(({ name, value }) => ({
+      key: bytesOf(input.prefix + name),
+      value: value === null ? null : bytesOf(value),
+    })),
+  })).output(changeResult),
 
   playgrounds: live(v.object(connection), playgrounds),
   /** Does nothing while that playground runs. Fails as granting a lease and writing a key do. */
-  start: writing(v.object(ofPlayground), (input) => ({ action: 'playground', to: input.connection })).output(v.void()),
+  start: writing(v.object(ofPlayground), (input) => ({ action: 'playground', to: input.connection })).output(
+    v.void(),
+  ),
   /** Ends its clients. Returns whether its keys are gone; else etcd deletes them when their leases end. */
   stop: procedure.input(v.object(ofPlayground)).output(v.boolean()),
   /** TOO_MANY_CLIENTS. */

@@ -165,13 +165,20 @@ const runResult = v.variant('kind', [done, question, v.object({ kind: v.literal(
 export type RunResult = v.InferOutput<typeof runResult>;
 
 /** The first call of a transaction that deletes a range only counts the keys, so the question comes with the second. */
-function intentOf({ connection, transaction: { success, failure }, confirmed }: RunRequest): WriteIntent | null {
+function intentOf({
+  connection,
+  transaction: { success, failure },
+  confirmed,
+}: RunRequest): WriteIntent | null {
   const writes = [...success, ...failure].filter((each) => each.kind !== 'get');
   const ranges = writes.filter((each) => each.kind === 'del' && each.span.kind !== 'key');
   if (writes.length === 0 || (ranges.length > 0 && !confirmed)) return null;
   const keys = writes
     .filter((each) => !ranges.includes(each))
-    .map((each): IntendedKey => ({ key: each.key, value: each.kind === 'put' ? (each.value ?? 'kept') : null }));
+    .map((each): IntendedKey => ({
+      key: each.key,
+      value: each.kind === 'put' ? (each.value ?? 'kept') : null,
+    }));
   return { action: 'txn', to: connection, keys, count: ranges.length > 0 ? null : keys.length };
 }
 

@@ -165,8 +165,10 @@ export const workload = {
   /** The connection's workload, the one that runs or the last one; null when there was none. */
   watch: live(connection, v.object({ run: v.nullable(workloadRun) })),
   /** WORKLOAD_RUNNING; READ_ONLY; OTHER_CLUSTER; NOT_FOUND for an unknown endpoint; and as granting a lease fails. */
-  start: writing(v.object({ connection: connectionRef, clusterId, plan: workloadPlan }), (input) => ({ action: 'workload', to: input.connection }))
-    .output(v.void()),
+  start: writing(v.object({ connection: connectionRef, clusterId, plan: workloadPlan }), (input) => ({
+    action: 'workload',
+    to: input.connection,
+  })).output(v.void()),
   /** Resolves when it has ended. */
   stop: procedure.input(connection).output(v.void()),
   /** Forgets the one that has ended. */

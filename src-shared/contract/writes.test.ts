@@ -6,6 +6,34 @@ import { procedures } from './procedures.fixture';
  * Streams and the rows of lists only read. `local` and `drills` work on local clusters alone, which have no guard.
  */
 const HARMLESS: Readonly<Record<string, string>> = {
+  access: 'refresh',
+  app: 'audienceUrl checkForUpdates hello pickFile present',
+  changes: 'check forget values',
+  connections: 'keepPem remove save',
+  etcdctl: 'environment keyAs line',
+  guards: 'lock unlock',
+  history: 'transaction versions',
+  jobs: 'cancel dismiss dismissEnded',
+  keys: 'countPrefix fitsUndo get getAtMember isAt readSubtree reload',
+  'keys.contents': 'countLeased peekLeased samples store valuePreviews',
+  'keys.search': 'bookmarks.add bookmarks.remove fuzzy start stop',
+  'keys.tree': 'collapseAll expandAll reveal toggle',
+  leases: 'countKeys countMarked find look mark',
+  logs: 'lines',
+  members: 'cancelHeld hash refresh startFlags tryAddresses',
+  patterns: 'find timeLeft',
+  routes: 'sshHosts trustHostKey',
+  settings: 'preferences.set update',
+  sources: 'count download export findSecret inspect recognise upload',
+  // A terminal has a guard of its own: see `guardedShell`.
+  terminal: 'close open read resize restart write',
+  timeline: 'find lines.find picture recordings.import recordings.remove recordings.save story',
+  toolchain: 'admit download installPackage remove rescan',
+  txn: 'fromText toText',
+  values: 'check decode decodeSent encode obstacle schemas.add schemas.compile schemas.remove',
+  watch: `clear dismissFile event holdsSecrets pause removeAlert retry setAlert start startFile stop stopFile
+    undoEdits`,
+  workload: 'dismiss',
 };
 
 /** These belong to a write that was admitted, or end one. They do nothing without it, and must work after the lock has closed. */

@@ -25,7 +25,10 @@ let served: Served;
 let client: Client;
 
 beforeAll(async () => {
-  [folder, cluster] = await Promise.all([mkdtemp(join(tmpdir(), 'quorate-guards-')), startCluster({ size: 1 })]);
+  [folder, cluster] = await Promise.all([
+    mkdtemp(join(tmpdir(), 'quorate-guards-')),
+    startCluster({ size: 1 }),
+  ]);
   const host = {
     kind: 'serve',
     version: '1',
@@ -36,7 +39,13 @@ beforeAll(async () => {
     secrets: null,
   } as const;
   const settings = new SettingsStore(folder, silentLog);
-  engine = await startEngine({ dataFolder: folder, settings, host, log: silentLog, path: firstEtcd().folder });
+  engine = await startEngine({
+    dataFolder: folder,
+    settings,
+    host,
+    log: silentLog,
+    path: firstEtcd().folder,
+  });
   served = await messagePort(engine.router);
   ({ client } = await served.connect());
 });
@@ -79,7 +88,13 @@ async function first<T, Found>(
 }
 
 const putOf = (connection: ConnectionRef, key: string, value: string) =>
-  ({ connection, key: bytes(key), value: bytes(value), lease: { kind: 'keep' }, guard: { kind: 'none' } }) as const;
+  ({
+    connection,
+    key: bytes(key),
+    value: bytes(value),
+    lease: { kind: 'keep' },
+    guard: { kind: 'none' },
+  }) as const;
 
 function planDeletion(connection: ConnectionRef, prefix: string): Promise<string> {
   const source = { kind: 'connection', connection, prefix: bytes(prefix) } as const;
@@ -91,7 +106,14 @@ function planDeletion(connection: ConnectionRef, prefix: string): Promise<string
 
 /** All that a write could change. The read at revision 1 fails after a compaction. */
 function everything(): Promise<string[]> {
-  const lines = ['get --prefix / -w json', 'get / --rev=1', 'lease list', 'member list', 'role list', 'role get team'];
+  const lines = [
+    'get --prefix / -w json',
+    'get / --rev=1',
+    'lease list',
+    'member list',
+    'role list',
+    'role get team',
+  ];
   return Promise.all([...lines, 'user list', 'user get ann'].map(etcdctl));
 }
 
@@ -129,28 +151,38 @@ it('no procedure writes through a read-only connection, or through a confirming 
   expect(await everything()).toEqual(before);
 });
 
-it.each(transports)('over %s, a write shows its diff, and only the confirmed call writes', async (_name, serve) => {
-  const other = await serve(engine.router);
-  onTestFinished(() => other.dispose());
-  const { keys } = (await other.connect()).client;
-  const { connection } = await connect('confirm');
-  await etcdctl('put /diff/db password=old');
-  const put = putOf(connection, '/diff/db', 'password=new');
-  const masked = expect.stringMatching(/^password=(?!old|new)/);
-  const [before, after] = [bytes('password=old'), put.value].map((value) => ({ value, masked }));
-  expect(await refusalOf(keys.put(put))).toEqual({
-    code: 'CONFIRMATION_NEEDED',
-    data: { connection, name: 'production', action: 'put', subject: null, count: 1, keys: [{ key: put.key, before, after }] },
-  });
-  const saved = await keys.put(put, confirmed);
-  expect(await etcdctl('get /diff/db')).toContain('password=new');
-  expect(await refusalOf(keys.put(put))).toMatchObject({ code: 'CONFIRMATION_NEEDED' });
+it.each(transports)(
+  'over %s, a write shows its diff, and only the confirmed call writes',
+  async (_name, serve) => {
+    const other = await serve(engine.router);
+    onTestFinished(() => other.dispose());
+    const { keys } = (await other.connect()).client;
+    const { connection } = await connect('confirm');
+    await etcdctl('put /diff/db password=old');
+    const put = putOf(connection, '/diff/db', 'password=new');
+    const masked = expect.stringMatching(/^password=(?!old|new)/);
+    const [before, after] = [bytes('password=old'), put.value].map((value) => ({ value, masked }));
+    expect(await refusalOf(keys.put(put))).toEqual({
+      code: 'CONFIRMATION_NEEDED',
+      data: {
+        connection,
+        name: 'production',
+        action: 'put',
+        subject: null,
+        count: 1,
+        keys: [{ key: put.key, before, after }],
+      },
+    });
+    const saved = await keys.put(put, confirmed);
+    expect(await etcdctl('get /diff/db')).toContain('password=new');
+    expect(await refusalOf(keys.put(put))).toMatchObject({ code: 'CONFIRMATION_NEEDED' });
 
-  assert(saved.kind === 'saved' && saved.change !== undefined);
-  expect(await refusalOf(client.changes.undo({ change: saved.change }))).toMatchObject({
-    data: { action: 'undo', keys: [{ key: put.key, before: after, after: before }] },
-  });
-});
+    assert(saved.kind === 'saved' && saved.change !== undefined);
+    expect(await refusalOf(client.changes.undo({ change: saved.change }))).toMatchObject({
+      data: { action: 'undo', keys: [{ key: put.key, before: after, after: before }] },
+    });
+  },
+);
 
 it('a transaction that reads or only counts its deletions needs no unlock', async () => {
   const { connection } = await connect('read-only');
@@ -187,7 +219,9 @@ async function beginUnlocked<T>(begin: (connection: ConnectionRef) => Promise<T>
   await client.guards.unlock({ connection });
   const begun = await begin(connection);
   await client.guards.lock({ connection });
-  expect(await refusalOf(client.keys.put(putOf(connection, '/late', '1'), confirmed))).toMatchObject({ code: 'READ_ONLY' });
+  expect(await refusalOf(client.keys.put(putOf(connection, '/late', '1'), confirmed))).toMatchObject({
+    code: 'READ_ONLY',
+  });
   return { connection, begun };
 }
 
@@ -211,32 +245,43 @@ it('a lease is kept alive after the lock has closed', { tags: ['long'] }, async 
   const lockedAt = new Date().toISOString();
   const { state } = await first(
     (options) => client.leases.status({ connection }, options),
-    ({ keepAlives }) => keepAlives.find((each) => each.state.kind !== 'kept' || each.state.renewedAt > lockedAt),
+    ({ keepAlives }) =>
+      keepAlives.find((each) => each.state.kind !== 'kept' || each.state.renewedAt > lockedAt),
   );
   expect(state.kind).toBe('kept');
 });
 
-it('a workload goes on writing after the lock has closed, and removes its keys', { tags: ['long'] }, async () => {
-  const { connection } = await beginUnlocked((to) =>
-    client.workload.start({ connection: to, plan: workloadPlan }, confirmed),
-  );
-  const keys = () => etcdctl('get --prefix quorate-workload/');
-  const atLock = await keys();
-  await until('the workload writes', async () => (await keys()) !== atLock);
-  await client.workload.stop({ connection });
-  expect(await keys()).toBe('');
-});
+it(
+  'a workload goes on writing after the lock has closed, and removes its keys',
+  { tags: ['long'] },
+  async () => {
+    const { connection } = await beginUnlocked((to) =>
+      client.workload.start({ connection: to, plan: workloadPlan }, confirmed),
+    );
+    const keys = () => etcdctl('get --prefix quorate-workload/');
+    const atLock = await keys();
+    await until('the workload writes', async () => (await keys()) !== atLock);
+    await client.workload.stop({ connection });
+    expect(await keys()).toBe('');
+  },
+);
 
-it('a playground takes new clients after the lock has closed, and removes its keys', { tags: ['long'] }, async () => {
-  const pattern = 'discovery';
-  const { connection } = await beginUnlocked((to) => client.patterns.start({ connection: to, pattern }, confirmed));
-  await client.patterns.add({ connection, pattern, role: 'instance' });
-  await first(
-    (options) => client.patterns.playgrounds({ connection }, options),
-    ({ running }) => running[0]?.clients.at(-1)?.belief.phase === 'registered',
-  );
-  expect(await client.patterns.stop({ connection, pattern })).toBe(true);
-});
+it(
+  'a playground takes new clients after the lock has closed, and removes its keys',
+  { tags: ['long'] },
+  async () => {
+    const pattern = 'discovery';
+    const { connection } = await beginUnlocked((to) =>
+      client.patterns.start({ connection: to, pattern }, confirmed),
+    );
+    await client.patterns.add({ connection, pattern, role: 'instance' });
+    await first(
+      (options) => client.patterns.playgrounds({ connection }, options),
+      ({ running }) => running[0]?.clients.at(-1)?.belief.phase === 'registered',
+    );
+    expect(await client.patterns.stop({ connection, pattern })).toBe(true);
+  },
+);
 
 it('a terminal reads while locked, writes only while unlocked, and says that it has no namespace', async () => {
   const { connection } = await connect('confirm', '/team/');

@@ -11,7 +11,13 @@ async function guardedUser() {
   onTestFinished(() => cluster.dispose());
   await cluster.etcdctl(['put', '/from/a', '1']);
   const user = await shellUser();
-  const settings = { colour: 'red', endpoints: cluster.endpoints, tls: systemTls, user: null, password: null } as const;
+  const settings = {
+    colour: 'red',
+    endpoints: cluster.endpoints,
+    tls: systemTls,
+    user: null,
+    password: null,
+  } as const;
   await withEngine(
     async ({ connections }) => {
       for (const access of ['read-only', 'confirm'] as const)
@@ -24,7 +30,8 @@ async function guardedUser() {
 
 it('a copy is refused by a read-only connection, and confirmed by --yes on a confirming one', async () => {
   const { quorate, copied } = await guardedUser();
-  const copy = (name: string, ...flags: string[]) => quorate('copy', '/from/', '/to/', '--connection', name, ...flags);
+  const copy = (name: string, ...flags: string[]) =>
+    quorate('copy', '/from/', '/to/', '--connection', name, ...flags);
   expect((await copy('read-only', '--yes', '--json')).stderr).toContain('READ_ONLY');
   expect((await copy('read-only', '--yes', '--json', '--user', 'ann:pw')).stderr).toContain('READ_ONLY');
   expect((await copy('confirm', '--json')).stderr).toContain('NOT_CONFIRMED');
@@ -36,7 +43,11 @@ it('a copy is refused by a read-only connection, and confirmed by --yes on a con
 it('env prints the variables of a guarded connection only after a yes', async () => {
   const { quorate, onTerminal } = await guardedUser();
   const env = ['env', '--connection', 'read-only'];
-  expect(await quorate(...env)).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('--yes') });
+  expect(await quorate(...env)).toMatchObject({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringContaining('--yes'),
+  });
   expect((await quorate(...env, '--yes')).stdout).toContain('ETCDCTL_ENDPOINTS');
   const asked = onTerminal(...env);
   await until('it asks', () => asked.screen().includes('[y/N]'));

@@ -45,7 +45,11 @@ export function everyWrite({ connection, endpoint, memberId, lease, plan, change
     'leases.revokeMarked': { list },
     'workload.start': { plan: workloadPlan },
     'patterns.start': { pattern: 'lock' },
-    'patterns.change': { prefix: '/app/', clusterId: '1', edits: [{ name: 'b', value: '1', modRevision: '0' }] },
+    'patterns.change': {
+      prefix: '/app/',
+      clusterId: '1',
+      edits: [{ name: 'b', value: '1', modRevision: '0' }],
+    },
     'members.compact': {},
     'members.defragment': { endpoint },
     'members.disarm': { alarm: { memberId, kind: 'nospace' } },
