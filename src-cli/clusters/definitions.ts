@@ -24,7 +24,9 @@ export function addClusterCommands(program: Command): void {
     onDemand(async () => (await import('./status')).status),
   );
   addConnectionOptions(
-    local('env', help.env).addOption(new Option('--shell <shell>', help.shell).choices(SHELLS)),
+    local('env', help.env)
+      .addOption(new Option('--shell <shell>', help.shell).choices(SHELLS))
+      .option('-y, --yes', texts.guards.yes),
   ).action(onDemand(async () => (await import('./env')).env));
   program
     .command('ls')

@@ -8,6 +8,7 @@ import { FINE } from '../frame/exit';
 import { texts } from '../texts/index';
 import { clusterOfShell, refuseStopped } from './choose-cluster';
 import { chooseConnection } from './choose-connection';
+import { confirmUnguarded } from './confirm-unguarded';
 import { readFlags } from './connection-flags';
 import type { ConnectionOptions } from './connection-options';
 import { shellLines, usersShell } from './shell-syntax';
@@ -16,11 +17,13 @@ import type { Shell } from './words';
 
 interface Options extends ConnectionOptions {
   readonly shell?: Shell;
+  readonly yes?: boolean;
 }
 
-/** Prints a password only if the user gave it. Otherwise etcdctl asks for it. */
-export const env: Run<Options> = async ({ options, output, signal }) => {
-  const { password, variables, etcdctl, notes } = await withEngine(async (engine) => {
+/** Prints a password only if the user gave it, or it is a local cluster's. Otherwise etcdctl asks for it. */
+export const env: Run<Options> = async (invocation) => {
+  const { options, output, signal } = invocation;
+  const { saved, password, variables, etcdctl, notes } = await withEngine(async (engine) => {
     const known = await knownTo(engine, signal);
     // The variables are what this command replaces, so they do not keep a shell from a cluster that has started since.
     const running = known.clusters.filter(isRunning);
@@ -35,8 +38,12 @@ export const env: Run<Options> = async ({ options, output, signal }) => {
     if (choice.cluster) refuseStopped(choice.cluster);
     const connection = await connect(engine, choice);
     const found = await engine.etcdctl.environment({ connection }, { signal });
-    return { ...found, password: choice.user === null ? null : choice.password };
+    const own = connection.kind === 'local' ? await engine.local.password(connection, { signal }) : null;
+    const given = choice.user === null ? null : choice.password;
+    const saved = choice.cluster ? undefined : known.connections.find(({ name }) => name === choice.name);
+    return { ...found, saved, password: own?.password ?? given };
   });
+  await confirmUnguarded(saved, invocation);
   const all = {
     ...variables,
     ...(password !== null && { ETCDCTL_PASSWORD: password }),
@@ -48,6 +55,8 @@ export const env: Run<Options> = async ({ options, output, signal }) => {
   for (const note of notes) {
     if (note.kind === 'missing') output.note(texts.clusters.env.noEtcdctl);
     if (note.kind === 'serverName') output.note(t('terminal.note.serverName', note));
+    if (note.kind === 'namespace') output.note(t('terminal.note.namespace', note));
+    if (note.kind === 'throughEngine') output.note(t('terminal.note.throughEngine'));
   }
   return FINE;
 };

@@ -42,6 +42,8 @@ export const etcdctlNote = v.variant('kind', [
   v.object({ kind: v.literal('withheld') }),
   /** The connection has a lock by now, but nothing can refuse this etcdctl's writes. */
   v.object({ kind: v.literal('unguarded') }),
+  /** The connection has a route, or a key that etcdctl cannot read: etcdctl asks private sockets of the engine, which passes its calls on. */
+  v.object({ kind: v.literal('throughEngine') }),
   /** Nodes whose port another program has; etcdctl does not ask there. */
   v.object({ kind: v.literal('portTaken'), nodes: v.array(v.string()) }),
   /** Its endpoints lead to different clusters; etcdctl asks none of them, except on Windows. */

@@ -35,6 +35,8 @@ export default {
     withheld:
       'The connection is locked, and Quorate cannot keep this etcdctl from writing, so it is not connected. Unlock the connection, then open a new terminal.',
     unguarded: 'The connection is locked now, but this terminal’s etcdctl can still write.',
+    throughEngine:
+      'etcdctl reaches this cluster through Quorate, which must keep running. --cluster and --endpoints go around Quorate, without the route and its certificates.',
     portTaken:
       'When this terminal opened, another program had a port of {nodes}, so etcdctl does not ask there. Open a new terminal once all nodes run.',
     differentClusters:
