@@ -6,6 +6,9 @@ import { vueWithVisibleText } from './visible-templates';
 
 const shared = { '@shared': resolve('src-shared') };
 
+/** Native parts that `ws` and `ssh2` try to load, and work without. No package has them. */
+const SPEED_UPS = ['bufferutil', 'utf-8-validate', 'cpu-features', /sshcrypto\.node$/];
+
 /** Less to parse at each start. Names stay, so that the details of an unexpected error can be read. */
 const minify = { compress: true, mangle: false };
 
@@ -36,7 +39,7 @@ export default defineConfig({
           cli: resolve('src-cli/main.ts'),
           background: resolve('src-main/background/main.ts'),
         },
-        external: ['electron', 'bufferutil', 'utf-8-validate', '@lydell/node-pty'],
+        external: ['electron', '@lydell/node-pty', ...SPEED_UPS],
         output: {
           format: 'cjs',
           entryFileNames: '[name].js',

@@ -87,14 +87,18 @@ export const steps = [
   tests('unit', { projects: ['unit', 'unit-mocked', 'renderer'] }),
   tests('integration', {
     projects: ['integration', 'integration-mocked', 'contract'],
-    needs: ['etcd', 'curl', 'zsh', 'browser'],
+    needs: ['etcd', 'curl', 'zsh', 'ssh', 'proxies', 'browser'],
     workers: WAITING,
   }),
-  tests('e2e-serve', { projects: ['e2e-serve'], needs: ['etcd', 'browser'], workers: WINDOWS }),
+  tests('e2e-serve', {
+    projects: ['e2e-serve'],
+    needs: ['etcd', 'ssh', 'proxies', 'browser'],
+    workers: WINDOWS,
+  }),
   inElectron(
     tests('e2e-desktop', {
       projects: ['e2e-desktop'],
-      needs: ['etcd', 'display'],
+      needs: ['etcd', 'ssh', 'proxies', 'display'],
       workers: WINDOWS,
       runs: ['long'],
     }),

@@ -1,12 +1,12 @@
 import { chromium } from '../../src-cli/system/chromium.mjs';
 import { displayProblem } from '../../src-cli/system/display.mjs';
-import { onPath } from '../../src-cli/system/programs.mjs';
+import { isProgram, onPath } from '../../src-cli/system/programs.mjs';
 import { StepFailed, timed } from '../steps/say.mjs';
 import { installCommand, installPackages, mayInstallPackages } from '../steps/system.mjs';
 
 /**
  * What some tests need of the system: whether it is there, Debian's packages for it, and how else to get it.
- * @type {Record<'etcd' | 'curl' | 'zsh' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
+ * @type {Record<'etcd' | 'curl' | 'zsh' | 'ssh' | 'proxies' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
  */
 const needs = {
   etcd: {
@@ -16,6 +16,16 @@ const needs = {
   },
   curl: { there: () => has('curl'), packages: ['curl'], elsewhere: 'install curl' },
   zsh: { there: () => has('zsh'), packages: ['zsh'], elsewhere: 'install zsh' },
+  ssh: {
+    there: () => has('ssh') && isProgram('/usr/sbin/sshd'),
+    packages: ['openssh-server', 'openssh-client'],
+    elsewhere: 'install OpenSSH with its server, which need not run',
+  },
+  proxies: {
+    there: () => has('microsocks') && has('tinyproxy'),
+    packages: ['microsocks', 'tinyproxy-bin'],
+    elsewhere: 'install microsocks and tinyproxy',
+  },
   browser: {
     there: () => chromium() !== null,
     packages: ['chromium'],

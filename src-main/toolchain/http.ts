@@ -11,6 +11,7 @@ import { ALGORITHMS } from '../etcd/tls/algorithms';
 import { systemCas } from '../etcd/tls/certificates';
 import { checkServerName, serverNameOf } from '../etcd/tls/server-name';
 import { truncated } from '../base/bytes/truncate';
+import { requestTunnel } from '../base/http-tunnel';
 import type { Environment } from '../base/programs/user-environment';
 import { proxyFor } from './proxy';
 import { isSafeBase } from './release';
@@ -107,31 +108,13 @@ function proxyUrl(proxy: string): URL {
   return url;
 }
 
-/** Asks the proxy for a tunnel to the target (RFC 9110, 9.3.6). */
-function tunnel(proxy: URL, target: URL, signal: AbortSignal): Promise<Socket> {
-  const authority = `${target.hostname}:${target.port || '443'}`;
-  const request = requestPlain({
-    ...proxyOptions(proxy, signal, { host: authority }),
-    method: 'CONNECT',
-    path: authority,
-  });
-  return new Promise((resolve, reject) => {
-    request.on('error', reject);
-    request.once('connect', (response, socket) => {
-      if (response.statusCode === 200) {
-        // Node considers the request finished, so its signal no longer controls the socket.
-        const end = () => void socket.destroy();
-        signal.addEventListener('abort', end, { once: true });
-        socket.once('close', () => signal.removeEventListener('abort', end));
-        resolve(socket);
-      } else {
-        socket.destroy();
-        const status = response.statusCode ?? null;
-        reject(new DownloadError({ kind: 'proxy-status', proxy: proxy.host, status }));
-      }
-    });
-    request.end();
-  });
+async function tunnel(proxy: URL, target: URL, signal: AbortSignal): Promise<Socket> {
+  const host = `${target.hostname}:${target.port || '443'}`;
+  const { status, socket } = await requestTunnel(proxyOptions(proxy, signal, { host }), host);
+  if (socket === null) throw new DownloadError({ kind: 'proxy-status', proxy: proxy.host, status });
+  const end = () => void socket.destroy();
+  signal.addEventListener('abort', end, { once: true });
+  return socket.once('close', () => signal.removeEventListener('abort', end));
 }
 
 function proxyOptions(proxy: URL, signal: AbortSignal, headers: Record<string, string>): RequestOptions {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 
 /** macOS takes no longer path for a socket, Linux four bytes more. */
-const MAX_SOCKET_PATH_BYTES = 103;
+export const MAX_SOCKET_PATH_BYTES = 103;
 
 /**
  * Calls `use` with a path that leads to the socket at `path`, and is short enough for `connect` and `listen`. That path

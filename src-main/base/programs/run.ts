@@ -44,13 +44,15 @@ const ownGroup = process.platform !== 'win32';
  */
 const TIE = '( (read _ <&3; kill -s KILL 0) >/dev/null 2>&1 & ); exec "$@" 3<&- 9>&1';
 
-function start(
+/** Starts a program with pipes for its output. Where there are process groups, it leads one of its own. */
+export function startProgram(
   file: string,
   args: readonly string[],
-  { environment, folder, input, isTied }: RunOptions,
+  stdin: 'pipe' | 'ignore',
+  { environment, folder, isTied }: Pick<RunOptions, 'environment' | 'folder' | 'isTied'>,
 ): ChildProcess {
   const options = { env: { ...environment }, cwd: folder, detached: ownGroup, windowsHide: true };
-  const stdio = [input ? 'pipe' : 'ignore', 'pipe', 'pipe'] as const;
+  const stdio = [stdin, 'pipe', 'pipe'] as const;
   if (!isTied || !ownGroup) return spawn(file, args, { ...options, stdio: isolatedStdio(...stdio) });
   const child = spawn('/bin/sh', ['-c', TIE, 'sh', file, ...args], {
     ...options,
@@ -63,7 +65,7 @@ function start(
 export const runProgram: RunProgram = (file, args, options) =>
   new Promise((resolve, reject) => {
     const { input, timeoutMs, signal } = options;
-    const child = start(file, args, options);
+    const child = startProgram(file, args, input ? 'pipe' : 'ignore', options);
     child.once('error', (error) => {
       settle();
       reject(error);

@@ -46,7 +46,7 @@ export default {
   },
   SSH_HOST_KEY_CHANGED: {
     what: 'The key of the SSH host {host} has changed to {fingerprint}. Someone may be intercepting the connection.',
-    next: 'Ask the host’s administrator. If the new key is right, delete line {line} of {path} and test again.',
+    next: 'Ask the host’s administrator. If the new key is right, remove the old one with ssh-keygen -R "{host}" -f "{path}" and test again.',
   },
   SSH_HOST_KEY_REVOKED: {
     what: 'The key {fingerprint} of the SSH host {host} is marked as revoked in line {line} of {path}.',

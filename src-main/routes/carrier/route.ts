@@ -1,12 +1,10 @@
 import type { Duplex } from 'node:stream';
+import type { Address } from '@shared/contract/connections';
 import type { HopReport } from '@shared/contract/routes';
-import type { Failure } from '../base/failure';
-import type { Disposable } from '../base/lifecycle';
-import type { Log } from '../base/log';
-import type { Environment } from '../base/programs/user-environment';
-
-/** A TCP port or a Unix socket, as `net.connect` takes it. An IPv6 address comes without brackets. */
-export type Address = { readonly host: string; readonly port: number } | { readonly path: string };
+import type { Failure } from '../../base/failure';
+import type { Disposable } from '../../base/lifecycle';
+import type { Log } from '../../base/log';
+import type { Environment } from '../../base/programs/user-environment';
 
 /** Secrets by the names of `routeSecretNames`. */
 export type RouteSecrets = Readonly<Record<string, string | undefined>>;
@@ -40,7 +38,7 @@ export interface OpenRoute extends Disposable {
   /**
    * A private address on this machine that leads to `target`: a Unix socket, or a loopback port on Windows. It stays
    * the same until the route is disposed of. This call connects nowhere; each connection to the address dials anew,
-   * and is closed if that fails.
+   * and is closed if that fails. A socket is named `host:port` if that fits, because etcdctl verifies that name.
    */
   localEnd(target: Address): Promise<Address>;
   /** Why the latest connection to `target` could not be made; null if it was made, or none was tried. */
