@@ -31,7 +31,7 @@ export default {
       'etcdctl has no option for this connection’s server name, “{name}”, so it may reject the certificate.',
     onlyTls: 'etcdctl cannot mix endpoints with and without TLS, so it asks only the https ones.',
     namespace:
-      'etcdctl does not apply this connection’s namespace. It reaches all keys of the cluster, so begin each key with {prefix}.',
+      'etcdctl does not apply this connection’s namespace. It reaches all keys of the cluster, so begin each key with “{prefix}”.',
     withheld:
       'The connection is locked, and Quorate cannot keep this etcdctl from writing, so it is not connected. Unlock the connection, then open a new terminal.',
     unguarded: 'The connection is locked now, but this terminal’s etcdctl can still write.',
