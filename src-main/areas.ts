@@ -4,6 +4,7 @@ import { changesArea } from './changes/area';
 import { historyArea } from './history/area';
 import { txnArea } from './txn/area';
 import { connectionsArea } from './connections/area';
+import { connectionFilesArea } from './connections/files/area';
 import { drillsArea } from './drills/area';
 import { etcdctlArea } from './etcdctl/area';
 import type { EngineServices } from './services';
@@ -39,6 +40,7 @@ const areas = {
   toolchain: toolchainArea,
   local: localArea,
   connections: connectionsArea,
+  connectionFiles: connectionFilesArea,
   members: membersArea,
   logs: logsArea,
   keys: keysArea,

@@ -2,6 +2,7 @@ import { app } from './app';
 import { changes } from './changes';
 import { history } from './history';
 import { txn } from './txn';
+import { connectionFiles } from './connection-files';
 import { connections } from './connections';
 import { drills } from './drills';
 import { etcdctl } from './etcdctl';
@@ -31,6 +32,7 @@ export const contract = {
   toolchain,
   local,
   connections,
+  connectionFiles,
   members,
   logs,
   keys,

@@ -113,6 +113,18 @@ export default {
     what: '{path} is not UTF-8 text.',
     next: 'Save it as UTF-8, then try again.',
   },
+  CONNECTION_FILE_UNKNOWN: {
+    what: '{path} holds no connections that Quorate can read.',
+    next: 'Choose an export of Quorate, etcd-workbench or etcdmanager. Drop other files on “New connection”.',
+  },
+  CONNECTION_FILE_DAMAGED: {
+    what: '{path} is damaged or cut short at line {line}.',
+    next: 'Correct the file, or export the connections again.',
+  },
+  CONNECTION_FILE_TOO_LARGE: {
+    what: '{path} has more than 4 MB or 500 connections.',
+    next: 'Check that it is a file of connections, or export fewer at a time.',
+  },
   FILE_UNUSABLE: {
     what: 'The system cannot use {path}: {detail}.',
     next: 'Check that its folder is there and that its disk works, then try again.',

@@ -22,6 +22,12 @@ export const fileFailures = {
   FILE_DELETED: v.object({ path: v.string() }),
   /** The file is neither valid UTF-8, nor UTF-16 with a byte order mark. `path` may be just its name. */
   NOT_TEXT: v.object({ path: v.string() }),
+  /** The file holds no connections in a format that is known. `path` is its name. */
+  CONNECTION_FILE_UNKNOWN: v.object({ path: v.string() }),
+  /** A file of connections is not valid JSON from that line on. `path` is its name. */
+  CONNECTION_FILE_DAMAGED: v.object({ path: v.string(), line: v.number() }),
+  /** See `CONNECTION_FILE_LIMITS`. `path` is the file's name. */
+  CONNECTION_FILE_TOO_LARGE: v.object({ path: v.string() }),
   /** The system cannot use that file or folder, such as for an error of the disk (EIO). `detail` is its own text. */
   FILE_UNUSABLE: v.object({ path: v.string(), code: v.string(), detail: v.string() }),
   /**
