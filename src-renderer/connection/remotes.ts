@@ -1,3 +1,4 @@
+import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionDraft } from '@shared/contract/connections';
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
@@ -11,8 +12,12 @@ import { noteSaved } from './saved';
 /** The open dialog, and the connection it is about. */
 export type Question =
   | { readonly about: 'create' }
-  /** `id` names a connection, or a local cluster for which a connection is created. */
-  | { readonly about: 'signIn'; readonly id: string }
+  /** `cause` is the failure that asks for a secret other than the etcd password. */
+  | { readonly about: 'signIn'; readonly id: string; readonly cause?: FailureValue }
+  /** Without `file`, the dialog asks for one. */
+  | { readonly about: 'import'; readonly file?: File }
+  /** `id` names the connection that is chosen at first; without it, all are. */
+  | { readonly about: 'export'; readonly id?: string }
   | { readonly about: 'edit' | 'remove'; readonly id: string };
 
 /** The connections to remote clusters, live, and the actions on them. */

@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { ConnectionDraft, EndpointReport, RemoteConnection } from '@shared/contract/connections';
+import type { ConnectionDraft, ConnectionTest, RemoteConnection } from '@shared/contract/connections';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
@@ -20,7 +20,7 @@ const select = vi.fn<(ref: ConnectionRef) => void>();
 const current: StorePart<typeof useConnection, 'select' | 'connections'> = { select, connections: [] };
 const openArea = vi.hoisted(() => vi.fn<typeof showArea>());
 const test = {
-  reports: shallowRef<readonly EndpointReport[] | null>(null),
+  result: shallowRef<ConnectionTest | null>(null),
   running: ref(false),
   error: shallowRef<unknown>(null),
   start: vi.fn(),
@@ -29,7 +29,7 @@ const test = {
 };
 vi.mock('../../connection/remotes', () => ({ useRemotes: () => remotes }));
 vi.mock('../../connection/current', () => ({ useConnection: () => current }));
-vi.mock('./endpoint-test/connection-test', () => ({ useConnectionTest: () => test }));
+vi.mock('./endpoint-test/connection-test', async (original) => ({ ...(await original<object>()), useConnectionTest: () => test }));
 vi.mock('../../navigation/shown-area', () => ({ openArea }));
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -54,13 +54,14 @@ const staging: RemoteConnection = {
   hasPassword: false,
   tls: { ca: null, certificate: null, key: null, serverName: null, skipVerify: false },
   roundTripMs: 2000,
+access: 'read-write', namespace: '', route: { kind: 'direct' }, savedSecrets: [],
 };
 
 enableAutoUnmount(afterEach);
 beforeEach(() => {
   setActivePinia(createPinia());
   vi.clearAllMocks();
-  test.reports.value = null;
+  test.result.value = null;
   test.error.value = null;
   remotes.connections = [];
   save.mockImplementation((id: string | null, draft: ConnectionDraft) =>
@@ -193,8 +194,8 @@ describe('the dialog of a connection', () => {
     expect(wrapper.get('[role="status"]').text()).toContain(
       'Port 2379 of the container is published as 127.0.0.1:22379 here, which replaces db:2379.',
     );
-    await paste('etcdctl --endpoints=unix:///run/etcd.sock get x');
-    expect(alerts().join()).toContain('“unix:///run/etcd.sock” is a Unix socket');
+    await paste('etcdctl --endpoints=unix://etcd.sock get x');
+    expect(alerts().join()).toContain('“unix://etcd.sock” is not of the form unix:///full/path');
   });
 
   it('takes the endpoints from what etcdctl printed, and keeps what was typed in other fields', async () => {

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { PlugZap, Trash2 } from '@lucide/vue';
-import type { Cluster } from '@shared/contract/local';
+import { FileInput, PlugZap, Trash2 } from '@lucide/vue';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionSettings } from '@shared/contract/connection-files';
 import { connectionColours, type RemoteConnection } from '@shared/contract/connections';
+import { freeName } from '@shared/new-connection';
 import { computed, ref, shallowRef, toRefs, useId, watch } from 'vue';
 import { failureText } from '../../i18n/failure-text';
-import { failureSentence } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
-import { failureOf } from '../../rpc/failure';
 import { openArea } from '../../navigation/shown-area';
 import { askBeforeLeaving } from '../../ui/form/unsaved';
 import { showToast } from '../../ui/overlays/toast';
@@ -20,24 +20,24 @@ import KeptAlive from './KeptAlive.vue';
 import { useConnectionTest } from './endpoint-test/connection-test';
 import { leastUsedColour } from '../../connection/colour';
 import { useConnection } from '../../connection/current';
-import EndpointReports from './endpoint-test/EndpointReports.vue';
+import TestResult from './endpoint-test/TestResult.vue';
 import { nameOf } from './endpoints';
 import {
   draftOf,
   emptyForm,
-  fieldOf,
   formOf,
-  freeName,
+  formOfSettings,
   isChanged,
   isTested,
-  problemsOf,
   useTypedConnections,
   withPasted,
   type ConnectionForm,
-  type FormField,
 } from './form';
+import { useFormErrors } from './form-errors';
+import { fieldOf } from './failure-field';
 import type { PastedConnection } from './pasted/pasted';
 import { usePasteImport } from './pasted/paste-import';
+import { routeName } from './route/route-form';
 import { unreadText } from './unread';
 import { useRemotes } from '../../connection/remotes';
 
@@ -45,13 +45,15 @@ import { useRemotes } from '../../connection/remotes';
  * Creates or edits a connection. A test reports for each endpoint whether it answers; saving contacts none.
  * Input stays until it is saved or cancelled; Escape keeps it.
  */
-const { connection, local, signsIn } = defineProps<{
+const { connection, imported, signsIn, cause } = defineProps<{
   /** The connection to edit; null for a new one. */
   connection: RemoteConnection | null;
-  /** The local cluster that a new one leads to. */
-  local?: Cluster;
   /** Whether "Sign in" opened it. If so, the focus starts on User or Password, and saving stays in the current area. */
   signsIn?: boolean;
+  /** The failure that opened it. Its field gets the focus, and says what is wrong. */
+  cause?: FailureValue | undefined;
+  /** The settings that a new one starts with. Saving them stays in the current area. */
+  imported?: ConnectionSettings;
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const remotes = useRemotes();
@@ -61,7 +63,7 @@ const formId = useId();
 const taken = usePasteImport(takeOver);
 
 const kept = useTypedConnections();
-const keptAs = connection?.id ?? local?.id ?? '';
+const keptAs = connection?.id ?? (imported ? `imported ${imported.name}` : '');
 const { typed } = toRefs(kept.of(keptAs));
 /** A new connection; its colour stays while the dialog is open. */
 const empty = shallowRef<ConnectionForm>(emptyForm(connectionColours[0]));
@@ -76,10 +78,9 @@ askBeforeLeaving(() => open.value && isChanged(base.value, typed.value));
 const changedElsewhere = ref(false);
 /** Whether the form contains unsaved input from before. */
 const restored = ref(false);
-/** Whether to show the mistakes of all fields; otherwise only of those the user has left. */
-const tried = ref(false);
-const left = ref<ReadonlySet<FormField>>(new Set());
-const refused = shallowRef<{ readonly error: unknown; readonly form: ConnectionForm } | null>(null);
+const { errors, failure, ...mistakes } = useFormErrors(form, test);
+/** What Enter does. */
+const submitted = imported ? 'save' : 'connect';
 const saving = ref<'save' | 'connect' | null>(null);
 
 watch(
@@ -87,15 +88,15 @@ watch(
   (now) => {
     test.forget();
     if (!now) return;
-    empty.value = emptyForm(
-      leastUsedColour(current.connections.map(({ colour }) => colour)),
-      local?.nodes.map(({ clientUrl }) => clientUrl),
-    );
+    empty.value = imported
+      ? formOfSettings(imported)
+      : emptyForm(
+          leastUsedColour(current.connections.map(({ colour }) => colour)),
+        );
     changedElsewhere.value = false;
     restored.value = isChanged(base.value, typed.value);
-    tried.value = false;
-    left.value = new Set();
-    refused.value = null;
+    mistakes.reset();
+    if (cause) mistakes.refuse(cause, form.value);
     taken.forget();
   },
   { immediate: true },
@@ -119,95 +120,67 @@ function change(part: Partial<ConnectionForm>): void {
 function takeOver(pasted: PastedConnection): void {
   change(withPasted(form.value, pasted));
   // The user sees at once what of it cannot be used.
-  if (pasted.endpoints) leave('endpoints');
+  if (pasted.endpoints) mistakes.leave('endpoints');
 }
 
+/** The names under which Quorate and the other tools export their connections. */
+const CONNECTION_FILE = /\.wbc$|^(?:etcd-manager-settings|quorate-connections).*\.json$/i;
 /** Whether something that can be dropped is over the dialog. */
 const dropping = ref(false);
 function onDrop({ dataTransfer }: DragEvent): void {
   dropping.value = false;
-  if (dataTransfer && !saving.value) void taken.drop(dataTransfer);
+  if (!dataTransfer || saving.value) return;
+  const file = [...dataTransfer.files].find(({ name }) => CONNECTION_FILE.test(name));
+  if (file) remotes.asking = { about: 'import', file };
+  else void taken.drop(dataTransfer);
 }
 function onDragLeave({ currentTarget, relatedTarget }: DragEvent): void {
   const isInside =
     currentTarget instanceof Node && relatedTarget instanceof Node && currentTarget.contains(relatedTarget);
   if (!isInside) dropping.value = false;
 }
-function leave(field: FormField): void {
-  if (form.value[field] !== '') left.value = new Set([...left.value, field]);
-}
 
 /** The name of a connection whose name is empty. */
-const defaultName = computed(() =>
-  freeName(
-    local?.name ?? nameOf(form.value.endpoints),
-    remotes.connections.filter(({ id }) => id !== connection?.id).map(({ name }) => name),
-  ),
-);
+const defaultName = computed(() => {
+  const name = routeName(form.value.route) ?? nameOf(form.value.endpoints);
+  const others = remotes.connections.filter(({ id }) => id !== connection?.id);
+  return name === null ? null : freeName(name, others.map((other) => other.name));
+});
 const first = computed(() => {
+  const field = cause && fieldOf(cause, base.value);
+  if (field) return field;
   if (!signsIn) return 'name';
   return connection?.user ? 'password' : 'user';
-});
-const problems = computed(() => problemsOf(form.value));
-const errors = computed<Readonly<Partial<Record<FormField, string>>>>(() => {
-  const texts: Partial<Record<FormField, string>> = {};
-  for (const field of Object.keys(problems.value) as FormField[]) {
-    const problem = problems.value[field];
-    if (problem && (tried.value || left.value.has(field))) texts[field] = t(problem.key, problem.named);
-  }
-  for (const { field, text } of refusals.value) texts[field] ??= text;
-  return texts;
-});
-
-/** What the engine or an endpoint refused, for fields that have not changed since. */
-const refusals = computed(() => {
-  const said = (test.reports.value ?? []).flatMap(({ outcome }) =>
-    outcome.kind === 'failed' ? [outcome.failure] : [],
-  );
-  const saved = refused.value && failureOf(refused.value.error);
-  const ofTest = [...said, failureOf(test.error.value)].flatMap((failure) => {
-    const field = failure && fieldOf(failure);
-    return field ? [{ field, text: failureSentence(failure) }] : [];
-  });
-  const field = saved && fieldOf(saved);
-  const unchanged = field && refused.value?.form[field] === form.value[field];
-  return unchanged ? [{ field, text: failureSentence(saved) }, ...ofTest] : ofTest;
-});
-/** A failure of saving or testing that belongs to no field. */
-const failure = computed(() => {
-  const other = (error: unknown) => {
-    const value = failureOf(error);
-    return error !== null && !(value && fieldOf(value)) ? error : null;
-  };
-  return other(refused.value?.error ?? null) ?? other(test.error.value);
 });
 
 function startTest(): void {
   // A test needs no name.
   const draft = draftOf({ ...form.value, name: '' }, t('connections.form.namePlaceholder'));
   if (draft) void test.start(connection?.id ?? null, draft);
-  else tried.value = true;
+  else mistakes.showAll();
 }
 
 async function save(then: 'save' | 'connect'): Promise<void> {
-  tried.value = true;
+  mistakes.showAll();
   const sent = form.value;
   const draft = draftOf(sent, defaultName.value ?? undefined);
   if (!draft || saving.value) return;
   saving.value = then;
+  const isShown = connection !== null && current.remote?.id === connection.id;
   const outcome = await remotes.save(connection?.id ?? null, draft);
   saving.value = null;
   if (!outcome.ok) {
-    refused.value = { error: outcome.error, form: sent };
+    mistakes.refuse(outcome.error, sent);
     return;
   }
   open.value = false;
   discard();
+  // A connection whose namespace has changed has a new ID.
+  if (then === 'connect' || isShown) current.select({ kind: 'remote', id: outcome.value.id });
   if (then === 'save') {
     showToast({ tone: 'ok', title: t('connections.form.saved', { name: draft.name }) });
     return;
   }
-  current.select({ kind: 'remote', id: outcome.value.id });
   if (!signsIn) openArea('members');
 }
 
@@ -234,7 +207,7 @@ function askToDelete(): void {
         ? t('connections.form.editTitle', { name: connection.name })
         : t('connections.form.createTitle')
     "
-    :description="local ? t('connections.form.signIn', { name: local.name }) : t('connections.form.intro')"
+    :description="imported ? t('connections.form.imported') : t('connections.form.intro')"
   >
     <!-- Dropping needs a pointer; with a keyboard, the same files can be pasted or their paths typed. -->
     <!-- eslint-disable-next-line vuejs-accessibility/no-static-element-interactions -->
@@ -243,7 +216,7 @@ function askToDelete(): void {
       class="flex flex-col gap-4 rounded-lg"
       :class="dropping && 'outline-2 outline-offset-4 outline-accent outline-dashed'"
       novalidate
-      @submit.prevent="save('connect')"
+      @submit.prevent="save(submitted)"
       @dragover.prevent="dropping = true"
       @dragleave="onDragLeave"
       @drop.prevent="onDrop"
@@ -275,14 +248,15 @@ function askToDelete(): void {
         :default-name="defaultName"
         :taken="taken.lines.value"
         @change="type"
-        @left="leave"
+        @left="mistakes.leave"
         @pasted="taken.paste"
       >
-        <template v-if="test.reports.value" #reports>
-          <EndpointReports
-            :reports="test.reports.value"
+        <template v-if="test.result.value" #reports>
+          <TestResult
+            :result="test.result.value"
             :running="test.running.value"
             @cancel="test.cancel()"
+            @retry="startTest"
           />
         </template>
       </ConnectionFields>
@@ -291,17 +265,20 @@ function askToDelete(): void {
     </form>
     <template #footer>
       <UiButton :icon="PlugZap" :busy="test.running.value" in-background @click="startTest">
-        {{ test.reports.value ? t('connections.test.again') : t('connections.test.start') }}
+        {{ test.result.value ? t('connections.test.again') : t('connections.test.start') }}
       </UiButton>
       <UiButton v-if="connection" class="destroys" variant="ghost" :icon="Trash2" @click="askToDelete">
         {{ t('connections.form.delete') }}
       </UiButton>
+      <UiButton v-else-if="!imported" variant="ghost" :icon="FileInput" @click="remotes.asking = { about: 'import' }">
+        {{ t('connections.form.import') }}
+      </UiButton>
       <span class="flex-1"></span>
       <UiButton @click="cancel">{{ t('connections.form.cancel') }}</UiButton>
-      <UiButton :busy="saving === 'save'" @click="save('save')">{{ t('connections.form.save') }}</UiButton>
+      <UiButton v-if="!imported" :busy="saving === 'save'" @click="save('save')">{{ t('connections.form.save') }}</UiButton>
       <!-- Outside the form but tied to it by id: the footer stays visible while the form scrolls. -->
-      <UiButton variant="primary" type="submit" :form="formId" :busy="saving === 'connect'">
-        {{ t('connections.form.connect') }}
+      <UiButton variant="primary" type="submit" :form="formId" :busy="saving === submitted">
+        {{ imported ? t('connections.form.save') : t('connections.form.connect') }}
       </UiButton>
     </template>
   </UiDialog>

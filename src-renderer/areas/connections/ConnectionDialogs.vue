@@ -1,11 +1,15 @@
 <script setup lang="ts">
 import type { FailureValue } from '@shared/contract/base/failures';
 import { needsSignIn } from '@shared/contract/base/refusals';
+import type { ConnectionSettings } from '@shared/contract/connection-files';
 import type { RemoteConnection } from '@shared/contract/connections';
-import { computed } from 'vue';
+import { computed, shallowRef } from 'vue';
 import ConnectionDialog from './ConnectionDialog.vue';
 import { registerConnectionCommands } from './commands';
 import DeleteConnection from './DeleteConnection.vue';
+import ExportDialog from './files/ExportDialog.vue';
+import ImportDialog from './files/ImportDialog.vue';
+import RouteQuestions from './RouteQuestions.vue';
 import { useConnection } from '../../connection/current';
 import { useRemotes, type Question } from '../../connection/remotes';
 import { t } from '../../i18n/text';
@@ -19,13 +23,12 @@ registerConnectionCommands();
 
 const asked = computed(() => {
   const asking = remotes.asking;
-  if (!asking || asking.about === 'create') return null;
+  if (!asking || !('id' in asking)) return null;
   return remotes.connections.find(({ id }) => id === asking.id) ?? null;
 });
-const local = computed(() => {
-  const asking = remotes.asking;
-  return asking?.about === 'signIn' && current.cluster?.id === asking.id ? current.cluster : null;
-});
+const cause = computed(() => (remotes.asking?.about === 'signIn' ? remotes.asking.cause : undefined));
+/** A connection of the imported file that the user checks before it is saved. */
+const reviewed = shallowRef<ConnectionSettings | null>(null);
 
 /** A copy to another connection can fail because of that connection's user. */
 function refusesUserOf({ endpoints, user }: RemoteConnection, { code, data }: FailureValue): boolean {
@@ -34,7 +37,7 @@ function refusesUserOf({ endpoints, user }: RemoteConnection, { code, data }: Fa
 }
 
 provideRemedies((failure) => {
-  const { cluster, remote } = current;
+  const { remote } = current;
   if (remote && !remotes.asking && refusesUserOf(remote, failure))
     return {
       label: t('connections.remote.signIn'),
@@ -42,11 +45,7 @@ provideRemedies((failure) => {
     };
   if (remote && failure.code === 'DIFFERENT_CLUSTERS' && shownArea.value !== 'members')
     return { label: t('connections.remote.clusters.show'), run: () => openArea('members') };
-  if (failure.code !== 'AUTH_REQUIRED' || !cluster) return null;
-  return {
-    label: t('connections.command.new'),
-    run: () => (remotes.asking = { about: 'signIn', id: cluster.id }),
-  };
+  return null;
 });
 const isOpen = (about: Question['about']) => ({
   open: remotes.asking?.about === about,
@@ -59,10 +58,18 @@ const isOpen = (about: Question['about']) => ({
 
 <template>
   <ConnectionDialog v-bind="isOpen('create')" :connection="null" />
-  <ConnectionDialog v-if="local" v-bind="isOpen('signIn')" :connection="null" :local="local" signs-in />
   <template v-if="asked">
     <ConnectionDialog v-bind="isOpen('edit')" :connection="asked" />
-    <ConnectionDialog v-bind="isOpen('signIn')" :connection="asked" signs-in />
+    <ConnectionDialog v-bind="isOpen('signIn')" :connection="asked" :cause="cause" signs-in />
     <DeleteConnection v-bind="isOpen('remove')" :connection="asked" />
   </template>
+  <ImportDialog
+    v-if="remotes.asking?.about === 'import'"
+    v-bind="isOpen('import')"
+    :dropped="remotes.asking.file"
+    @review="(settings) => (reviewed = settings)"
+  />
+  <ConnectionDialog v-if="reviewed" open :connection="null" :imported="reviewed" @update:open="reviewed = null" />
+  <ExportDialog v-if="remotes.asking?.about === 'export'" v-bind="isOpen('export')" :only="remotes.asking.id" />
+  <RouteQuestions />
 </template>

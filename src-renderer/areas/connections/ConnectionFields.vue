@@ -1,37 +1,35 @@
 <script setup lang="ts">
-import { connectionColours, ROUND_TRIP_MS } from '@shared/contract/connections';
-import { computed, ref, watchEffect } from 'vue';
-import { inTurn } from '../../i18n/list';
+import { connectionColours } from '@shared/contract/connections';
+import { computed, onMounted, useTemplateRef } from 'vue';
+import { formatList, inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiColourPicker from '../../ui/form/UiColourPicker.vue';
 import UiField from '../../ui/form/UiField.vue';
-import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiPasswordInput from '../../ui/form/UiPasswordInput.vue';
 import UiTextArea from '../../ui/form/UiTextArea.vue';
 import UiTextInput from '../../ui/form/UiTextInput.vue';
-import UiDisclosure from '../../ui/UiDisclosure.vue';
-import { useFirstField } from '../../ui/form/first-field';
 import { colourOf } from '../../connection/colour';
 import { anyInTheOpen, splitEndpoints } from './endpoints';
 import {
   bareScheme,
   isWithheld,
   leadElsewhere,
+  passwordRecipients,
   usesKept,
-  usesTls,
   type ConnectionForm,
   type FormField,
 } from './form';
 import { listedEndpoints } from './pasted/listed';
 import { type Pasted, readPasted } from './pasted/pasted';
 import type { ImportNote } from './pasted/paste-import';
-import TlsFields from './TlsFields.vue';
+import AdvancedFields from './AdvancedFields.vue';
+import ReachFields from './ReachFields.vue';
 
 /** The fields of a connection. Slot `reports`: the test result of each endpoint, below the endpoints. */
 const { form, first, errors, secretsKept, defaultName, taken } = defineProps<{
   form: ConnectionForm;
   /** The field that gets the focus. */
-  first: 'name' | 'user' | 'password';
+  first: FormField;
   /** The name of a connection whose name is empty; null while it is not known. */
   defaultName: string | null;
   /** What was taken from a paste or a drop. */
@@ -47,7 +45,12 @@ const emit = defineEmits<{
   pasted: [pasted: Pasted];
 }>();
 
-useFirstField(first);
+const fields = useTemplateRef<HTMLElement>('fields');
+onMounted(() => {
+  const input = fields.value?.querySelector<HTMLInputElement>(`[data-field="${first}"] input`);
+  input?.focus();
+  input?.select();
+});
 
 const colours = connectionColours.map((value) => ({
   value,
@@ -78,17 +81,23 @@ function pasteList(field: EventTarget | null, text: string): boolean {
   return true;
 }
 
-/** Open as long as there is something in it that matters. It never folds by itself, since the user may be typing in it. */
-const isAdvanced = ref(false);
-watchEffect(() => (isAdvanced.value ||= usesTls(form) || form.roundTripMs !== ROUND_TRIP_MS.usual));
-
 /** Enough rows to show most connections in full. */
-const rows = computed(() => Math.min(8, Math.max(3, form.endpoints.split('\n').length)));
+const rows = computed(() => Math.min(8, Math.max(form.route.kind === 'direct' ? 3 : 2, form.endpoints.split('\n').length)));
+
+const endpointsHint = computed(() => {
+  if (form.route.kind === 'direct') return t('connections.form.endpointsHint');
+  return t(form.route.kind === 'kubectl' ? 'routes.endpointsHint.pod' : 'routes.endpointsHint.far');
+});
 
 const passwordHint = computed(() => {
   if (form.user.trim() === '') return undefined;
+  const recipients = passwordRecipients(form);
+  const kept =
+    recipients.length > 0
+      ? t('connections.form.passwordGoesTo', { endpoints: formatList(recipients) })
+      : t('connections.form.passwordKept');
   const hints = [
-    usesKept(form) && !isWithheld(form) ? t('connections.form.passwordKept') : '',
+    usesKept(form) && !isWithheld(form) ? kept : '',
     secretsKept ? '' : t('connections.form.passwordInMemory'),
     anyInTheOpen(form.endpoints, bareScheme(form)) ? t('connections.form.inTheOpen') : '',
   ];
@@ -97,10 +106,9 @@ const passwordHint = computed(() => {
 </script>
 
 <template>
-  <div class="grid grid-cols-2 gap-x-4 gap-y-3.5">
-    <UiField v-slot="field" :label="t('connections.form.name')" :error="errors.name">
+  <div ref="fields" class="grid grid-cols-2 gap-x-4 gap-y-3.5">
+    <UiField v-slot="field" data-field="name" :label="t('connections.form.name')" :error="errors.name">
       <UiTextInput
-        ref="name"
         v-bind="field"
         :placeholder="defaultName ?? t('connections.form.namePlaceholder')"
         :model-value="form.name"
@@ -118,11 +126,12 @@ const passwordHint = computed(() => {
         @update:model-value="chooseColour"
       />
     </div>
+    <ReachFields :form="form" :errors="errors" :secrets-kept="secretsKept" @change="(part) => emit('change', part)" />
     <div class="col-span-2 flex flex-col gap-2" @paste="onPaste">
       <UiField
         v-slot="field"
         :label="t('connections.form.endpoints')"
-        :hint="t('connections.form.endpointsHint')"
+        :hint="endpointsHint"
         :error="errors.endpoints"
       >
         <UiTextArea
@@ -144,12 +153,12 @@ const passwordHint = computed(() => {
     </div>
     <UiField
       v-slot="field"
+      data-field="user"
       :label="t('connections.form.user')"
       :hint="t('connections.form.userHint')"
       :error="errors.user"
     >
       <UiTextInput
-        ref="user"
         v-bind="field"
         :model-value="form.user"
         @update:model-value="(user) => emit('change', { user })"
@@ -157,44 +166,18 @@ const passwordHint = computed(() => {
     </UiField>
     <UiField
       v-slot="field"
+      data-field="password"
       :label="t('connections.form.password')"
       :hint="passwordHint"
       :error="errors.password"
     >
       <UiPasswordInput
-        ref="password"
         v-bind="field"
         :placeholder="usesKept(form) ? '••••••••' : ''"
         :model-value="form.password"
         @update:model-value="(password) => emit('change', { password })"
       />
     </UiField>
-    <UiDisclosure v-model:open="isAdvanced" class="col-span-2" :label="t('connections.form.advanced')">
-      <div class="grid grid-cols-2 gap-x-4 gap-y-3.5">
-        <TlsFields
-          class="col-span-2"
-          :form="form"
-          :errors="errors"
-          :on="usesTls(form)"
-          @change="(part) => emit('change', part)"
-        />
-        <UiField
-          v-slot="field"
-          :label="t('connections.form.roundTrip')"
-          :hint="t('connections.form.roundTripHint')"
-          :error="errors.roundTripMs"
-        >
-          <UiNumberInput
-            v-bind="field"
-            :min="ROUND_TRIP_MS.min"
-            :max="ROUND_TRIP_MS.max"
-            :step="500"
-            suffix="ms"
-            :model-value="form.roundTripMs"
-            @update:model-value="(roundTripMs) => emit('change', { roundTripMs })"
-          />
-        </UiField>
-      </div>
-    </UiDisclosure>
+    <AdvancedFields class="col-span-2" :form="form" :errors="errors" @change="(part) => emit('change', part)" />
   </div>
 </template>

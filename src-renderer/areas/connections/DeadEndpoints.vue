@@ -1,8 +1,11 @@
 <script setup lang="ts">
 import { CircleX } from '@lucide/vue';
 import type { FailureValue } from '@shared/contract/base/failures';
+import { computed } from 'vue';
 import { errorText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
+import { remedyFor } from '../../ui/remedy';
+import UiButton from '../../ui/buttons/UiButton.vue';
 
 /** Shown when no endpoint of a connection answers, or none accepts its user: each with its reason. Slot: what the user can do. */
 const { endpoints, signIn } = defineProps<{
@@ -10,6 +13,9 @@ const { endpoints, signIn } = defineProps<{
   signIn: boolean;
   endpoints: readonly { readonly endpoint: string; readonly failure: FailureValue }[];
 }>();
+
+/** What the route needs from the user, such as a password. */
+const remedy = computed(() => (signIn ? null : endpoints.map(({ failure }) => remedyFor(failure)).find(Boolean)));
 </script>
 
 <template>
@@ -36,6 +42,9 @@ const { endpoints, signIn } = defineProps<{
         </li>
       </ul>
     </div>
-    <div class="flex flex-wrap gap-2"><slot /></div>
+    <div class="flex flex-wrap gap-2">
+      <UiButton v-if="remedy" variant="primary" @click="remedy.run">{{ remedy.label }}</UiButton>
+      <slot :has-remedy="Boolean(remedy)" />
+    </div>
   </section>
 </template>

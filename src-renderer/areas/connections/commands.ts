@@ -20,6 +20,19 @@ export function registerConnectionCommands(): void {
         shortcut: 'Mod+Alt+C',
         run: () => (remotes.asking = { about: 'create' }),
       },
+      {
+        id: 'connection.import',
+        title: t('connections.command.import'),
+        group,
+        run: () => (remotes.asking = { about: 'import' }),
+      },
+      {
+        id: 'connection.exportAll',
+        title: t('connections.command.exportAll'),
+        group,
+        enabled: () => remotes.connections.length > 0,
+        run: () => (remotes.asking = { about: 'export' }),
+      },
       ...actions.commands(group, current.remote),
     ];
   });

@@ -1,4 +1,4 @@
-import { Copy, Pencil, Trash2 } from '@lucide/vue';
+import { Copy, FileOutput, Pencil, Trash2 } from '@lucide/vue';
 import type { RemoteConnection } from '@shared/contract/connections';
 import { t } from '../../i18n/text';
 import { type Actions, useActions } from '../../actions/use-actions';
@@ -25,6 +25,13 @@ export function useConnectionActions(): Actions<RemoteConnection> {
       icon: Copy,
       run: ({ endpoints }) =>
         void copyAnnounced(endpoints.join(','), t('connections.remote.endpointsCopied')),
+    },
+    {
+      id: 'export',
+      section: 'edit',
+      title: () => t('connections.remote.export'),
+      icon: FileOutput,
+      run: ({ id }) => (remotes.asking = { about: 'export', id }),
     },
     {
       id: 'remove',

@@ -16,6 +16,12 @@ describe('endpoints that were typed', () => {
     expect(readEndpoints('a:1 http://a:1')).toEqual({ problem: { key: 'twice', endpoint: 'http://a:1' } });
   });
 
+  it('may be Unix sockets', () => {
+    expect(readEndpoints('unix:///run/a.sock UNIXS:/run/b.sock')).toEqual({
+      endpoints: ['unix:///run/a.sock', 'unixs:///run/b.sock'],
+    });
+  });
+
   it('may have brackets around an IPv4 address', () => {
     expect(readEndpoints('https://[127.0.0.1]:2379')).toEqual({ endpoints: ['https://127.0.0.1:2379'] });
   });
@@ -31,7 +37,8 @@ describe('endpoints that were typed', () => {
     [' \n', 'none', ''],
     ['db1', 'noPort', 'db1'],
     ['db1/x:1', 'noScheme', 'db1/x:1'],
-    ['unix:///run/etcd.sock', 'unix', 'unix:///run/etcd.sock'],
+    ['unix://etcd.sock', 'unix', 'unix://etcd.sock'],
+    ['/run/etcd.sock', 'unix', '/run/etcd.sock'],
     ['ftp://db1:1', 'scheme', 'ftp://db1:1'],
     ['htp:/127.0.0.1', 'scheme', 'htp:/127.0.0.1'],
     ['http:/db1:2379', 'scheme', 'http:/db1:2379'],

@@ -1,3 +1,4 @@
+import { hasTls } from '@shared/contract/connection-spec';
 import { endpointUrl, MAX_ENDPOINTS } from '@shared/contract/connections';
 import { isLoopback } from '@shared/loopback';
 import * as v from 'valibot';
@@ -52,7 +53,11 @@ export function readEndpoints(
 
 /** An endpoint in the engine's form, if it is valid: a host and a port alone get the scheme. */
 export function urlOf(typed: string, scheme: string): string {
-  const url = typed.replace(/\/$/, '').replace(/^https?:/i, (own) => own.toLowerCase());
+  const url = typed
+    .replace(/\/$/, '')
+    .replace(/^(?:https?|unixs?):/i, (own) => own.toLowerCase())
+    // etcd also takes a socket's path after a single slash.
+    .replace(/^(unixs?):\/(?!\/)/, '$1:///');
   return bareIpv4(isHostAndPort(url) ? `${scheme}://${url}` : url);
 }
 
@@ -77,12 +82,12 @@ function withoutPassword(typed: readonly string[]): string {
 export function nameOf(text: string): string | null {
   const read = readEndpoints(text);
   if ('problem' in read) return null;
-  return (read.endpoints[0] ?? '').replace(/^https?:\/\//, '') || null;
+  return (read.endpoints[0] ?? '').replace(/^\w+:\/\//, '') || null;
 }
 
 /** Whether one of the endpoints, as typed so far, uses TLS. */
 export function anySecure(text: string): boolean {
-  return splitEndpoints(text).some((each) => /^https:/i.test(each));
+  return splitEndpoints(text).some((each) => hasTls(each.toLowerCase()));
 }
 
 /** Whether one of the endpoints, as typed so far, is unencrypted over a network; `bare` as for `readEndpoints`. */
@@ -98,10 +103,10 @@ export function anyInTheOpen(
 /** Returns the most specific reason. */
 function problemOf(url: string): EndpointProblem['key'] | null {
   if (v.safeParse(endpointUrl, url).success) return null;
+  if (/^(?:unixs?:|\/)/.test(url)) return 'unix';
   const [, scheme, rest = ''] = /^([a-z][a-z0-9+.-]*):\/\/(.*)$/i.exec(url) ?? [];
   if (scheme === undefined && /^[a-z][a-z0-9+.-]*:\//i.test(url)) return 'scheme';
   if (scheme === undefined) return /^[^/]+$/.test(url) ? 'noPort' : 'noScheme';
-  if (/^unixs?$/i.test(scheme)) return 'unix';
   if (scheme !== 'http' && scheme !== 'https') return 'scheme';
   if (/[/?#]/.test(rest)) return 'path';
   const port = /:(\d+)$/.exec(rest.replace(/^\[.*\]/, ''))?.[1];

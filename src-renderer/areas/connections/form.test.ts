@@ -1,7 +1,9 @@
 import type { RemoteConnection } from '@shared/contract/connections';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { describe, expect, it } from 'vitest';
-import { draftOf, emptyForm, fieldOf, formOf, freeName, problemsOf, usesKept, withPasted } from './form';
+import { fieldOf } from './failure-field';
+import { accessOf, draftOf, emptyForm, formOf, problemsOf, savedSecretFields, usesKept, withPasted } from './form';
+import { directForm, emptyHost } from './route/route-form';
 
 const prod: RemoteConnection = {
   id: 'c1',
@@ -12,14 +14,15 @@ const prod: RemoteConnection = {
   hasPassword: true,
   tls: { ca: '/ca.pem', certificate: null, key: null, serverName: 'etcd.example', skipVerify: false },
   roundTripMs: 5000,
+access: 'read-write', namespace: '', route: { kind: 'direct' }, savedSecrets: [],
 };
 const secure = { endpoints: 'https://a:2379' };
 const filled = { ...emptyForm('indigo'), name: 'prod', endpoints: 'http://a:2379' };
 
 describe('the form of a connection', () => {
   it('gives back what it was made from, and keeps the password that it does not know', () => {
-    const { id, hasPassword, ...kept } = prod;
-    expect([id, hasPassword]).toEqual(['c1', true]);
+    const { id, hasPassword, savedSecrets, ...kept } = prod;
+    expect([id, hasPassword, savedSecrets]).toEqual(['c1', true, []]);
     expect(draftOf(formOf(prod))).toEqual({ ...kept, password: null });
   });
 
@@ -86,13 +89,6 @@ describe('the form of a connection', () => {
     });
   });
 
-  it('has a name that no other connection has when none was typed', () => {
-    expect(freeName('a.example', [])).toBe('a.example');
-    expect(freeName('a.example', ['A.example', 'a.example 2'])).toBe('a.example 3');
-    expect(freeName('x'.repeat(80), ['x'.repeat(50)])).toBe(`${'x'.repeat(50)} 2`);
-    expect(freeName(null, [])).toBeNull();
-  });
-
   it('keeps nothing of the previous connection but its name when endpoints are pasted', () => {
     const previous = {
       ...filled,
@@ -133,7 +129,7 @@ describe('a failure', () => {
     [{ code: 'ENDPOINT_UNREACHABLE', data: { endpoint, reason: { kind: 'refused' } } }, null],
   ];
   it.each(failures)('%o stands beside its field', (failure, field) => {
-    expect(fieldOf(failure)).toBe(field);
+    expect(fieldOf(failure, filled)).toBe(field);
   });
 });
 
@@ -160,4 +156,70 @@ it.each([
   ['https://a:2379 http://b:2379', true],
 ])('after %s is typed into a TLS connection, the password must be typed again: %s', (endpoints, asks) => {
   expect('password' in problemsOf({ ...formOf(prod), endpoints })).toBe(asks);
+});
+
+describe('the access of a connection', () => {
+  const ssh = { ...directForm, kind: 'ssh' } as const;
+  it.each([
+    ['a new one on this machine', { endpoints: 'localhost:1 unix:///run/etcd.sock' }, 'read-write'],
+    ['a new one on another machine', { endpoints: '127.0.0.1:1 db:1' }, 'confirm'],
+    ['a new one behind a route', { endpoints: '127.0.0.1:1', route: ssh }, 'confirm'],
+    ['a new one to Kubernetes', { route: { ...ssh, preset: 'k3s' } }, 'read-only'],
+    ['one whose access was chosen', { access: 'read-write' }, 'read-write'],
+    ['a saved one', formOf(prod), 'read-write'],
+  ] as const)('for %s', (_, part, access) => {
+    expect(accessOf({ ...filled, ...part })).toBe(access);
+  });
+});
+
+describe('the route of a connection', () => {
+  const server = { host: 'db', port: null, user: 'ann', signIn: 'password', keyFile: null } as const;
+  const jump = { host: '::1', port: 2222, user: '', signIn: 'key', keyFile: '/id' } as const;
+  const behind: RemoteConnection = {
+    ...prod,
+    route: { kind: 'ssh', server, jumps: [jump] },
+    savedSecrets: ['ssh-password:ann@db:'],
+  };
+
+  it.each<RemoteConnection['route']>([
+    behind.route,
+    { kind: 'system-ssh', host: 'db', port: 22, user: 'ann@corp' },
+    { kind: 'socks5', host: '::1', port: 1080, user: 'ann' },
+    { kind: 'http-proxy', host: 'proxy', port: 3128, user: '' },
+    { kind: 'kubectl', context: 'arn:aws/x', namespace: 'db', pod: 'etcd-0' },
+  ])('comes back from the form as it went in: $kind', (route) => {
+    expect(draftOf(formOf({ ...prod, route }))?.route).toEqual(route);
+  });
+
+  it('sends only the secrets that were typed, and does not offer a saved one to another host', () => {
+    const form = formOf(behind);
+    expect([draftOf(form)?.secrets, [...savedSecretFields(form)]]).toEqual([undefined, ['server.secret']]);
+    const other = { ...emptyHost, address: 'ssh bob@other', signIn: 'password', secret: 'pw' } as const;
+    const moved = { ...form, route: { ...form.route, server: other } };
+    expect(savedSecretFields(moved).size).toBe(0);
+    expect(draftOf(moved)).toMatchObject({ secrets: { 'ssh-password:bob@other:': 'pw' }, sendSavedPassword: true });
+  });
+
+  it('stays when a command is pasted', () => {
+    expect(withPasted(formOf(behind), { endpoints: ['b:1'] }).route).toEqual(formOf(behind).route);
+  });
+
+  it.each<[FailureValue, string]>([
+    [{ code: 'ROUTE_PASSWORD_REFUSED', data: { hop: 'ann@10.0.0.5:22' } }, 'server.secret'],
+    [{ code: 'SSH_KEY_LOCKED', data: { path: '/id' } }, 'jump0.secret'],
+    [{ code: 'PRESET_FAILED', data: { folder: '/', reason: { kind: 'password-needed' } } }, 'sudoPassword'],
+  ])('asks for a secret in its field after %o', (failure, field) => {
+    expect(fieldOf(failure, formOf(behind))).toBe(field);
+  });
+
+  it('is not saved with a preset until the user agrees to sudo', () => {
+    const route = { ...formOf(behind).route, preset: 'rke2' } as const;
+    const form = { ...filled, endpoints: '127.0.0.1:2379', ca: '/unused.pem', route };
+    expect(Object.keys(problemsOf(form))).toEqual(['sudoAgreed']);
+    expect(draftOf({ ...form, route: { ...route, sudoAgreed: true } })).toMatchObject({
+      endpoints: ['https://127.0.0.1:2379'],
+      access: 'read-only',
+      tls: { ca: null, preset: { kind: 'rke2', sudoAgreed: true } },
+    });
+  });
 });

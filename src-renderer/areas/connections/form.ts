@@ -1,12 +1,17 @@
+import type { ConnectionSettings } from '@shared/contract/connection-files';
+import { CLIENT_KEY_PASSPHRASE, newRecipients, sudoSecretName } from '@shared/contract/connection-secrets';
 import {
+  type ConnectionAccess,
   connectionName,
+  connectionNamespace,
   type ConnectionColour,
   type ConnectionDraft,
   ROUND_TRIP_MS,
   type RemoteConnection,
   type TlsOptions,
 } from '@shared/contract/connections';
-import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
+import { PRESET_START } from '@shared/contract/kubernetes-presets';
+import { startingAccess } from '@shared/new-connection';
 import * as v from 'valibot';
 import type { Words } from '../../i18n/text';
 import { isWhole, numberIn, type TypedNumber } from '../../ui/form/typed-number';
@@ -14,11 +19,23 @@ import { formatNumber } from '../../words/format';
 import { defineKeptForm } from '../../ui/form/kept-form';
 import { anyBare, anySecure, readEndpoints, splitEndpoints, urlOf } from './endpoints';
 import type { PastedConnection } from './pasted/pasted';
+import {
+  directForm,
+  type RouteField,
+  type RouteForm,
+  routeFormOf,
+  routeOf,
+  routeProblems,
+  secretFields,
+} from './route/route-form';
 
 /** The dialog's input, as typed. */
 export interface ConnectionForm {
   readonly name: string;
   readonly colour: ConnectionColour;
+  /** null until the user chooses: see `accessOf`. */
+  readonly access: ConnectionAccess | null;
+  readonly route: RouteForm;
   /** One per line. */
   readonly endpoints: string;
   readonly user: string;
@@ -33,12 +50,19 @@ export interface ConnectionForm {
   readonly ca: string;
   readonly certificate: string;
   readonly key: string;
+  /** '' keeps the saved one. */
+  readonly keyPassphrase: string;
   readonly serverName: string;
   readonly skipVerify: boolean;
   /** null while the field is empty. */
   readonly roundTripMs: TypedNumber;
+  readonly namespace: string;
+  /** The connection as it is saved; null for a new one. */
+  readonly saved: RemoteConnection | null;
 }
-export type FormField = Exclude<keyof ConnectionForm, 'keptFor' | 'wasEncrypted' | 'isElsewhere'>;
+export type FormField =
+  | Exclude<keyof ConnectionForm, 'keptFor' | 'wasEncrypted' | 'isElsewhere' | 'saved' | 'route'>
+  | RouteField;
 
 /** What is wrong with some of the fields. */
 export type FormProblems = Readonly<Partial<Record<FormField, Words>>>;
@@ -48,6 +72,8 @@ export function emptyForm(colour: ConnectionColour, endpoints: readonly string[]
   return {
     name: '',
     colour,
+    access: null,
+    route: directForm,
     endpoints: endpoints.join('\n'),
     user: '',
     password: '',
@@ -55,47 +81,61 @@ export function emptyForm(colour: ConnectionColour, endpoints: readonly string[]
     ca: '',
     certificate: '',
     key: '',
+    keyPassphrase: '',
     serverName: '',
     skipVerify: false,
     roundTripMs: ROUND_TRIP_MS.usual,
+    namespace: '',
+    saved: null,
   };
 }
 
-export function formOf({
-  name,
-  colour,
-  endpoints,
-  user,
-  hasPassword,
-  tls,
-  roundTripMs,
-}: RemoteConnection): ConnectionForm {
+/** A connection that has no secrets yet, such as one from a file. */
+export function formOfSettings(settings: ConnectionSettings): ConnectionForm {
+  const { name, colour, access, route, endpoints, user, tls, roundTripMs, namespace } = settings;
   return {
+    ...emptyForm(colour, endpoints),
     name,
-    colour,
-    endpoints: endpoints.join('\n'),
+    access,
+    route: routeFormOf(route, tls.preset),
     user: user ?? '',
-    password: '',
-    keptFor: hasPassword && user !== null ? user : '',
-    ...(hasPassword && endpoints.every(anySecure) && { wasEncrypted: true }),
     ca: tls.ca ?? '',
     certificate: tls.certificate ?? '',
     key: tls.key ?? '',
     serverName: tls.serverName ?? '',
     skipVerify: tls.skipVerify,
     roundTripMs,
+    namespace,
   };
+}
+
+export function formOf(saved: RemoteConnection): ConnectionForm {
+  const { endpoints, user, hasPassword } = saved;
+  return {
+    ...formOfSettings(saved),
+    keptFor: hasPassword && user !== null ? user : '',
+    ...(hasPassword && endpoints.every(anySecure) && { wasEncrypted: true }),
+    saved,
+  };
+}
+
+/** The access that was chosen. Until then, it follows where the connection leads. */
+export function accessOf(form: ConnectionForm): ConnectionAccess {
+  if (form.access) return form.access;
+  if (form.route.preset) return PRESET_START.access;
+  const read = readEndpoints(form.endpoints);
+  return 'endpoints' in read ? startingAccess(read.endpoints, form.route.kind) : 'confirm';
 }
 
 /**
  * Applies pasted settings. When they name endpoints they stand for a connection of their own, and nothing of the
- * previous one stays but its name and colour; otherwise they complete the form.
+ * previous one stays but what a paste cannot say, such as its name, access and route; otherwise they complete the form.
  */
 export function withPasted(form: ConnectionForm, pasted: PastedConnection): ConnectionForm {
   const { endpoints, user, password, ...tls } = pasted;
-  const { name, colour, keptFor } = form;
+  const { name, colour, keptFor, access, route, namespace, saved } = form;
   const next = {
-    ...(endpoints ? { ...emptyForm(colour), name, keptFor } : form),
+    ...(endpoints ? { ...emptyForm(colour), name, keptFor, access, route, namespace, saved } : form),
     ...tls,
     ...(endpoints && { endpoints: endpoints.join('\n') }),
     ...(user !== undefined && { user, password: password ?? '' }),
@@ -119,14 +159,17 @@ export function leadElsewhere({ keptFor, endpoints }: ConnectionForm, pasted: re
 
 /** What keeps the form from being submitted, by field. An empty name is allowed. A test ignores the name. */
 export function problemsOf(form: ConnectionForm): FormProblems {
-  const problems: Partial<Record<FormField, Words>> = {};
+  const problems: Partial<Record<FormField, Words>> = routeProblems(form.route);
   if (form.name.trim() !== '' && !v.is(connectionName, form.name))
     problems.name = { key: 'connections.form.nameInvalid', named: {} };
   const read = readEndpoints(form.endpoints, bareScheme(form));
   if ('problem' in read) {
     const { key, endpoint } = read.problem;
     problems.endpoints = { key: `connections.endpoint.${key}`, named: { endpoint } };
-  }
+  } else if (form.route.preset && !read.endpoints.every(anySecure))
+    problems.endpoints = { key: 'routes.problem.presetTls', named: {} };
+  if (!v.is(connectionNamespace, form.namespace))
+    problems.namespace = { key: 'connections.form.namespaceInvalid', named: {} };
   if (form.user.trim() === '' && form.password !== '')
     problems.user = { key: 'connections.form.userMissing', named: {} };
   if (usesKept(form) && isWithheld(form))
@@ -149,9 +192,10 @@ export function bareScheme({
   certificate,
   key,
   skipVerify,
+  route,
 }: ConnectionForm): 'http' | 'https' {
   const hasFiles = [ca, certificate, key].some((path) => path.trim() !== '');
-  return anySecure(endpoints) || hasFiles || skipVerify ? 'https' : 'http';
+  return anySecure(endpoints) || hasFiles || skipVerify || route.preset ? 'https' : 'http';
 }
 
 /** Whether one of the endpoints, as typed so far, uses TLS. */
@@ -162,25 +206,12 @@ export function usesTls(form: ConnectionForm): boolean {
 /** The TLS settings; none while no endpoint uses TLS, because the fields are hidden then. */
 function tlsOf(form: ConnectionForm): TlsOptions {
   const { ca, certificate, key, serverName, skipVerify } = form;
-  if (!usesTls(form)) return { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-  return {
-    ca: filled(ca),
-    certificate: filled(certificate),
-    key: filled(key),
-    serverName: filled(serverName),
-    skipVerify,
-  };
-}
-
-/** The address as a name that no other connection has: with a number behind it if need be. null without an address. */
-export function freeName(address: string | null, taken: readonly string[]): string | null {
-  if (address === null) return null;
-  const used = new Set(taken.map((name) => name.toLowerCase()));
-  const short = address.slice(0, 50);
-  for (let n = 1; ; n++) {
-    const name = n === 1 ? short : `${short} ${n}`;
-    if (!used.has(name.toLowerCase())) return name;
-  }
+  const noFiles = { ca: null, certificate: null, key: null };
+  if (!usesTls(form)) return { ...noFiles, serverName: null, skipVerify: false };
+  const { preset, sudoAgreed } = form.route;
+  const verifying = { serverName: filled(serverName), skipVerify };
+  if (preset) return { ...noFiles, ...verifying, preset: { kind: preset, sudoAgreed } };
+  return { ca: filled(ca), certificate: filled(certificate), key: filled(key), ...verifying };
 }
 
 function filled(text: string): string | null {
@@ -193,17 +224,57 @@ function filled(text: string): string | null {
  */
 export function draftOf(form: ConnectionForm, nameless = ''): ConnectionDraft | null {
   const read = readEndpoints(form.endpoints, bareScheme(form));
-  if (Object.keys(problemsOf(form)).length > 0 || !('endpoints' in read)) return null;
+  const route = routeOf(form.route);
+  if (Object.keys(problemsOf(form)).length > 0 || !('endpoints' in read) || !route) return null;
   const user = filled(form.user);
+  const typed = secretsOf(form).filter((secret) => secret.typed !== '');
   return {
     name: form.name.trim() || nameless,
     colour: form.colour,
+    access: accessOf(form),
+    route,
     endpoints: [...read.endpoints],
     user,
     password: user === null || form.password === '' ? null : form.password,
     tls: tlsOf(form),
     roundTripMs: numberIn(form.roundTripMs) ?? ROUND_TRIP_MS.usual,
+    namespace: form.namespace,
+    ...(typed.length > 0 && { secrets: Object.fromEntries(typed.map((each) => [each.name, each.typed])) }),
+    // The hint of the password names them.
+    ...(passwordRecipients(form).length > 0 && { sendSavedPassword: true }),
   };
+}
+
+/** The secrets that the form can use besides the etcd password, with the names that the engine keeps them under. */
+function secretsOf(form: ConnectionForm): readonly { field: FormField; name: string; typed: string }[] {
+  const route = routeOf(form.route);
+  const { key, preset } = tlsOf(form);
+  const ofKey = { field: 'keyPassphrase', name: CLIENT_KEY_PASSPHRASE, typed: form.keyPassphrase } as const;
+  const sudo = preset && route && { name: sudoSecretName(route), typed: form.route.sudoPassword };
+  return [
+    ...secretFields(form.route),
+    ...(key === null ? [] : [ofKey]),
+    ...(sudo ? [{ ...sudo, field: 'sudoPassword' } as const] : []),
+  ];
+}
+
+/** The fields whose secret the engine has. */
+export function savedSecretFields(form: ConnectionForm): ReadonlySet<FormField> {
+  const isSaved = (name: string) => form.saved?.savedSecrets.includes(name);
+  return new Set(secretsOf(form).flatMap(({ field, name }) => (isSaved(name) ? [field] : [])));
+}
+
+/** Whether a secret was typed besides the etcd password. */
+export function hasTypedSecret(form: ConnectionForm): boolean {
+  return secretsOf(form).some(({ typed }) => typed !== '');
+}
+
+/** The endpoints that would get the saved password, although it was not saved for them. */
+export function passwordRecipients(form: ConnectionForm): readonly string[] {
+  const read = readEndpoints(form.endpoints, bareScheme(form));
+  const route = routeOf(form.route);
+  if (!form.saved || !usesKept(form) || !route || !('endpoints' in read)) return [];
+  return newRecipients(form.saved, { endpoints: [...read.endpoints], route, tls: tlsOf(form) });
 }
 
 /** Whether the password that the engine keeps would be used. */
@@ -230,23 +301,5 @@ export function isChanged(base: ConnectionForm, typed: Partial<ConnectionForm>):
 
 /** Whether a change affects something that a test checked. */
 export function isTested(part: Partial<ConnectionForm>): boolean {
-  return Object.keys(part).some((field) => field !== 'name' && field !== 'colour');
+  return Object.keys(part).some((field) => !['name', 'colour', 'access'].includes(field));
 }
-
-/** The field that a failure of saving or testing belongs to; null when it belongs to none, or to one endpoint. */
-export function fieldOf(failure: FailureValue): FormField | null {
-  return failure.code === 'CERTIFICATE_UNREADABLE' ? failure.data.part : (FIELDS[failure.code] ?? null);
-}
-
-const FIELDS: Readonly<Partial<Record<FailureCode, FormField>>> = {
-  NAME_TAKEN: 'name',
-  AUTH_FAILED: 'password',
-  PASSWORD_MISSING: 'password',
-  AUTH_REQUIRED: 'user',
-  CERTIFICATE_USER_UNKNOWN: 'user',
-  CERTIFICATE_KEY_MISMATCH: 'key',
-  CERTIFICATE_UNTRUSTED: 'ca',
-  CERTIFICATE_OTHER_NAME: 'serverName',
-  CLIENT_CERTIFICATE_REQUIRED: 'certificate',
-  CLIENT_CERTIFICATE_REFUSED: 'certificate',
-};

@@ -1,19 +1,26 @@
 <script setup lang="ts">
 import { CircleCheck, CircleX, Crown, LoaderCircle } from '@lucide/vue';
 import type { EndpointReport } from '@shared/contract/connections';
-import { computed, onMounted, useTemplateRef } from 'vue';
+import { computed, onMounted, useTemplateRef, watch } from 'vue';
 import { errorText } from '../../../i18n/failure-text';
 import { t } from '../../../i18n/text';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { formatMs } from '../../../words/format';
 
-/** The test result of each endpoint. */
-const { reports, running } = defineProps<{ reports: readonly EndpointReport[]; running: boolean }>();
+/** The test result of each endpoint. Slots `before` and `after`: more items of its list. */
+const { reports, running, isRouteBroken } = defineProps<{
+  reports: readonly EndpointReport[];
+  running: boolean;
+  /** Whether a hop has failed, which is then all that the endpoints have to say. */
+  isRouteBroken?: boolean;
+}>();
 const emit = defineEmits<{ cancel: [] }>();
 
 const box = useTemplateRef<HTMLElement>('box');
-onMounted(() => box.value?.scrollIntoView({ block: 'nearest' }));
+const reveal = () => box.value?.scrollIntoView({ block: 'nearest' });
+onMounted(reveal);
+watch(() => running, reveal, { flush: 'post' });
 
 const answers = computed(() => reports.flatMap(({ outcome }) => (outcome.kind === 'ok' ? [outcome] : [])));
 const warning = computed(() => {
@@ -25,6 +32,7 @@ const warning = computed(() => {
 });
 const summary = computed(() => {
   if (running) return t('connections.test.running');
+  if (isRouteBroken) return t('connections.test.routeBroken');
   if (reports.length === 0) return t('connections.test.cancelled');
   const ok = answers.value.length;
   return t('connections.test.summary', { ok, n: reports.length }, reports.length);
@@ -35,7 +43,7 @@ const words = {
   failed: 'connections.test.failed',
 } as const;
 const rows = computed(() =>
-  reports.map(({ endpoint, outcome }) => ({
+  (isRouteBroken ? [] : reports).map(({ endpoint, outcome }) => ({
     endpoint,
     outcome,
     failure: outcome.kind === 'failed' ? errorText(outcome.failure) : null,
@@ -57,6 +65,7 @@ const rows = computed(() =>
       </UiButton>
     </header>
     <ul>
+      <slot name="before" />
       <li
         v-for="{ endpoint, outcome, failure } in rows"
         :key="endpoint"
@@ -103,6 +112,7 @@ const rows = computed(() =>
           </p>
         </div>
       </li>
+      <slot name="after" />
     </ul>
     <div v-if="warning" class="border-t border-line p-2">
       <UiBanner

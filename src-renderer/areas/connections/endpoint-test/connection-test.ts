@@ -1,10 +1,11 @@
-import type { ConnectionDraft, EndpointReport } from '@shared/contract/connections';
+import type { FailureValue } from '@shared/contract/base/failures';
+import type { ConnectionDraft, ConnectionTest } from '@shared/contract/connections';
 import { onScopeDispose, readonly, ref, shallowReadonly, shallowRef, type Ref, type ShallowRef } from 'vue';
 import { engine } from '../../../rpc/engine';
 
 export interface RunningTest {
   /** The results so far; null when no test was started. */
-  readonly reports: Readonly<ShallowRef<readonly EndpointReport[] | null>>;
+  readonly result: Readonly<ShallowRef<ConnectionTest | null>>;
   readonly running: Readonly<Ref<boolean>>;
   /** Why the test itself ended early; null when it did not. */
   readonly error: Readonly<ShallowRef<unknown>>;
@@ -18,7 +19,7 @@ export interface RunningTest {
 
 /** A test of the dialog's input, until the effect scope ends. */
 export function useConnectionTest(): RunningTest {
-  const reports = shallowRef<readonly EndpointReport[] | null>(null);
+  const result = shallowRef<ConnectionTest | null>(null);
   const running = ref(false);
   const error = shallowRef<unknown>(null);
   let abort = new AbortController();
@@ -26,12 +27,13 @@ export function useConnectionTest(): RunningTest {
   function cancel(): void {
     abort.abort();
     running.value = false;
-    reports.value = reports.value?.filter(({ outcome }) => outcome.kind !== 'asking') ?? null;
+    result.value &&= {
+ ...result.value, reports: result.value.reports.filter(({ outcome }) => outcome.kind !== 'asking') };
   }
 
   function forget(): void {
     cancel();
-    reports.value = null;
+    result.value = null;
     error.value = null;
   }
 
@@ -39,16 +41,17 @@ export function useConnectionTest(): RunningTest {
     forget();
     const { signal } = (abort = new AbortController());
     running.value = true;
-    reports.value = draft.endpoints.map((endpoint) => ({ endpoint, outcome: { kind: 'asking' } }));
+    const reports = draft.endpoints.map((endpoint) => ({ endpoint, outcome: { kind: 'asking' } as const }));
+    result.value = { hops: [], reports, certificates: [], done: false };
     try {
       for await (const state of await engine.connections.test({ id, draft }, { signal })) {
         if (isAborted(signal)) return;
-        reports.value = state.reports;
+        result.value = state;
         if (state.done) break;
       }
     } catch (reason) {
       if (isAborted(signal)) return;
-      reports.value = null;
+      result.value = null;
       error.value = reason;
     }
     if (!isAborted(signal)) cancel();
@@ -56,13 +59,21 @@ export function useConnectionTest(): RunningTest {
 
   onScopeDispose(() => abort.abort());
   return {
-    reports: shallowReadonly(reports),
+    result: shallowReadonly(result),
     running: readonly(running),
     error: shallowReadonly(error),
     start,
     cancel,
     forget,
   };
+}
+
+/** Why hops and endpoints have failed, in that order. */
+export function failuresIn({ hops, reports }: ConnectionTest): readonly FailureValue[] {
+  return [
+    ...hops.flatMap(({ failure }) => failure ?? []),
+    ...reports.flatMap(({ outcome }) => (outcome.kind === 'failed' ? [outcome.failure] : [])),
+  ];
 }
 
 /** Read through a function; otherwise the compiler assumes it cannot change during an await. */

@@ -1,0 +1,33 @@
+import type { CertificateReport } from '@shared/contract/connections';
+import { locale } from '../../../i18n/language';
+import { t } from '../../../i18n/text';
+
+const DAY_MS = 86_400_000;
+/** Time enough to plan a renewal. */
+const SOON_DAYS = 30;
+
+export interface CertificateLine {
+  readonly id: string;
+  readonly role: string;
+  readonly subject: string;
+  readonly lasts: string;
+  readonly state: 'fine' | 'soon' | 'expired';
+}
+
+/** The certificates in words, the first to expire first. Members that share one get one line. `now` is in milliseconds. */
+export function certificateLines(certificates: readonly CertificateReport[], now: number): readonly CertificateLine[] {
+  const lines = certificates
+    .toSorted((some, other) => Date.parse(some.expiresAt) - Date.parse(other.expiresAt))
+    .map(({ role, subject, endpoint, expiresAt }): CertificateLine => {
+      const days = Math.floor((Date.parse(expiresAt) - now) / DAY_MS);
+      const date = new Date(expiresAt).toLocaleDateString(locale, { dateStyle: 'medium' });
+      return {
+        id: `${role} ${subject} ${expiresAt}`,
+        role: t(`connections.test.certificate.${role}`),
+        subject: subject || (endpoint ?? ''),
+        lasts: days < 0 ? t('connections.test.expired', { date }) : t('connections.test.validUntil', { date }, days),
+        state: days < 0 ? 'expired' : days < SOON_DAYS ? 'soon' : 'fine',
+      };
+    });
+  return [...new Map(lines.map((line) => [line.id, line])).values()];
+}
