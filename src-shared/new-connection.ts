@@ -14,7 +14,11 @@ function isOnThisMachine(endpoint: string): boolean {
 /** The name itself, or with a number behind it if another connection has it. It fits the limit of 60 characters. */
 export function freeName(name: string, taken: readonly string[]): string {
   const used = new Set(taken.map((each) => each.toLowerCase()));
-  const cut = (length: number) => name.slice(0, length).replace(/\p{Surrogate}$/u, '').trim();
+  const cut = (length: number) =>
+    name
+      .slice(0, length)
+      .replace(/\p{Surrogate}$/u, '')
+      .trim();
   for (let n = 1; ; n++) {
     const free = n === 1 ? cut(60) : `${cut(55)} ${n}`;
     if (!used.has(free.toLowerCase())) return free;

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { RemoteConnection, TlsOptions } from '@shared/contract/connections';
 import type { Cluster } from '@shared/contract/local';
+import type { RouteSettings } from '@shared/contract/routes';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
 import { chooseCluster, clusterAt, named, namesOf } from './choose-cluster';
@@ -21,6 +22,10 @@ export interface Choice {
   readonly endpoints: readonly string[];
   readonly tls: TlsOptions;
   readonly roundTripMs?: number;
+  readonly namespace: string;
+  readonly route: RouteSettings;
+  /** Set for a saved connection. Its access and its secrets also apply when `ref` is null. */
+  readonly saved?: RemoteConnection;
   readonly user: string | null;
   /** The one that was given, never a saved one. */
   readonly password: string | null;
@@ -41,7 +46,7 @@ export function chooseConnection(
   flags: Flags,
   env: NodeJS.ProcessEnv,
 ): Choice {
-  const { endpoints, tls, user, password } = flags;
+  const { endpoints, tls, user, namespace, route } = flags;
   if (options.connection !== undefined) {
     const saved = named(connections, options.connection);
     if (saved) return ofSaved(saved, flags);
@@ -52,28 +57,36 @@ export function chooseConnection(
     throw new CommandError('NO_CLUSTER', choose.unknownConnection(options.connection), next);
   }
   if (endpoints === null) return ofLocal(chooseCluster(clusters, options.name, env), flags);
-  const cluster = clusterAt(clusters, endpoints);
+  // Behind a route, the same address is another machine.
+  const cluster = route.kind === 'direct' && clusterAt(clusters, endpoints);
   if (cluster) return ofLocal(cluster, flags);
   const saved = connections.find(
     (each) =>
       each.user === user &&
+      each.namespace === namespace &&
+      isDeepStrictEqual(each.route, route) &&
       isDeepStrictEqual(new Set(each.endpoints), new Set(endpoints)) &&
       isDeepStrictEqual({ ...each.tls, serverName: null }, tls),
   );
   if (saved) return ofSaved(saved, flags);
-  return { name: endpoints.join(','), ref: null, cluster: null, endpoints, tls, user, password };
+  return { ...flags, name: endpoints.join(','), ref: null, cluster: null, endpoints };
 }
 
-/** The engine's connection to a local cluster has no user. */
-function ofLocal(cluster: Cluster, { tls, user, password }: Flags): Choice {
-  const ref = user === null ? ({ kind: 'local', cluster: cluster.id } as const) : null;
-  return { name: cluster.name, ref, cluster, endpoints: endpointsOf(cluster), tls, user, password };
+/** The engine's connection to a local cluster has no namespace. It serves its own user, and a command that names none. */
+function ofLocal(cluster: Cluster, flags: Flags): Choice {
+  const { tls: given, namespace } = flags;
+  const isOwn = namespace === '' && (flags.user === null || flags.user === cluster.user);
+  const ref = isOwn ? ({ kind: 'local', cluster: cluster.id } as const) : null;
+  const pair = given.certificate !== null && { certificate: given.certificate, key: given.key };
+  const tls = given.ca === null && !given.skipVerify ? { ...(cluster.tls ?? given), ...pair } : given;
+  const user = isOwn ? flags.user : (flags.user ?? cluster.user);
+  return { ...flags, name: cluster.name, ref, cluster, endpoints: endpointsOf(cluster), tls, user };
 }
 
 function ofSaved(saved: RemoteConnection, { password, ...flags }: Flags): Choice {
-  const { id, name, endpoints, tls, roundTripMs } = saved;
+  const { id, name, endpoints, tls, roundTripMs, namespace, route } = saved;
   const user = flags.user ?? saved.user;
   const signsIn = user === null || (user === saved.user && password === null && saved.hasPassword);
   const ref = signsIn ? ({ kind: 'remote', id } as const) : null;
-  return { name, ref, cluster: null, endpoints, tls, roundTripMs, user, password };
+  return { name, ref, cluster: null, endpoints, tls, roundTripMs, namespace, route, saved, user, password };
 }

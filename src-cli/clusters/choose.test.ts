@@ -78,11 +78,26 @@ describe('the connection', () => {
   const prod: RemoteConnection = {
     ...{ id: 'p', name: 'prod', colour: 'red', endpoints: ['http://prod:1'], tls },
     ...{ user: 'root', hasPassword: true, roundTripMs: 2000 },
+    ...{ access: 'read-write', namespace: '', route: { kind: 'direct' }, savedSecrets: [] },
+  };
+  const route = { kind: 'system-ssh', host: 'bastion', port: null, user: '' } as const;
+  const behind: RemoteConnection = {
+    ...prod,
+    id: 'b',
+    name: 'behind',
+    endpoints: ['http://in:1'],
+    user: null,
+    route,
   };
   const shell = { ETCDCTL_ENDPOINTS: 'http://prod:1', ETCDCTL_USER: 'root' };
   const withPassword = { ...shell, ETCDCTL_PASSWORD: 'secret' };
   const choose = (options: ConnectionOptions, env: NodeJS.ProcessEnv) =>
-    chooseConnection({ clusters: [a, stopped], connections: [prod] }, options, readFlags(options, env), env);
+    chooseConnection(
+      { clusters: [a, stopped], connections: [prod, behind] },
+      options,
+      readFlags(options, env),
+      env,
+    );
 
   it.each<[string, ConnectionOptions, NodeJS.ProcessEnv, object]>([
     ['the running cluster', {}, {}, { ref: { cluster: 'a' } }],
@@ -101,6 +116,39 @@ describe('the connection', () => {
       { ETCDCTL_CACERT: '/ca' },
       { endpoints: ['https://x:1'] },
     ],
+    [
+      'a saved one with its route',
+      { connection: 'behind', user: 'u' },
+      {},
+      { ref: null, route, saved: behind },
+    ],
+    ['not a saved one that reaches the address through a route', { endpoints: 'in:1' }, {}, { ref: null }],
+    ['the saved one with that route', { endpoints: 'in:1', ssh: 'bastion' }, {}, { ref: { id: 'b' } }],
+    [
+      'not the local cluster behind --ssh',
+      { ssh: 'bastion' },
+      inShellOf(a),
+      { ref: null, cluster: null, route },
+    ],
+    ['on the SSH host without endpoints', { ssh: 'bastion' }, {}, { endpoints: ['http://127.0.0.1:2379'] }],
+    [
+      'an unsaved one for a namespace',
+      { namespace: '/app/' },
+      {},
+      { ref: null, cluster: a, namespace: '/app/' },
+    ],
+    [
+      'not a saved one without that namespace',
+      { namespace: '/app/' },
+      shell,
+      { ref: null, namespace: '/app/' },
+    ],
+    [
+      'behind a proxy',
+      { proxy: 'socks5h://ann@[::1]:1080' },
+      {},
+      { route: { kind: 'socks5', host: '::1', port: 1080, user: 'ann' } },
+    ],
     ['at etcdctl’s default address', { cacert: '/ca' }, {}, { endpoints: ['https://127.0.0.1:2379'] }],
   ])('is %s', (_, options, env, expected) => {
     expect(choose(options, env)).toMatchObject(expected);
@@ -110,6 +158,10 @@ describe('the connection', () => {
     expect(() => choose({ endpoints: 'http://u:secret@x:1' }, {})).toThrow(
       '“http://u:•••@x:1” contains a user',
     );
+    expect(() => choose({ proxy: 'http://u:secret@x:1' }, {})).toThrow(
+      /^The value of --proxy is not the address of a proxy\.$/,
+    );
+    expect(() => choose({ ssh: '-v' }, {})).toThrow('not an SSH host');
     expect(() => choose({ cert: 'c.pem' }, {})).toThrow('go together');
     expect(() => choose({ connection: 'x' }, {})).toThrow('no connection or local cluster “x”');
   });

@@ -1,6 +1,9 @@
 import { resolve } from 'node:path';
-import type { TlsOptions } from '@shared/contract/connections';
+import { connectionNamespace, type TlsOptions } from '@shared/contract/connections';
+import type { RouteSettings } from '@shared/contract/routes';
+import * as v from 'valibot';
 import { readEndpoints } from '../../src-renderer/areas/connections/endpoints';
+import { readProxyAddress, readSshAddress } from '../../src-renderer/areas/connections/route/addresses';
 import { t } from '../../src-renderer/i18n/text';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
@@ -18,6 +21,8 @@ export interface Flags {
   readonly tls: TlsOptions;
   readonly user: string | null;
   readonly password: string | null;
+  readonly namespace: string;
+  readonly route: RouteSettings;
 }
 
 /**
@@ -43,13 +48,34 @@ export function readFlags(options: ConnectionOptions, shell: NodeJS.ProcessEnv):
   if ((tls.certificate === null) !== (tls.key === null))
     throw new CommandError('USAGE', words.pair, words.pairNext);
   const hasTls = tls.ca !== null || tls.certificate !== null || tls.skipVerify;
-  const typed = options.endpoints ?? variable('ENDPOINTS') ?? (hasTls ? DEFAULT_ENDPOINT : null);
+  const { namespace = '' } = options;
+  if (!v.is(connectionNamespace, namespace))
+    throw new CommandError('USAGE', words.namespace, words.namespaceNext);
+  const route = routeOf(options);
+  const meansEndpoints = hasTls || route.kind !== 'direct';
+  const typed = options.endpoints ?? variable('ENDPOINTS') ?? (meansEndpoints ? DEFAULT_ENDPOINT : null);
   const isSecure = hasTls || variable('INSECURE_TRANSPORT') === 'false';
   return {
     endpoints: typed === null ? null : endpointsIn(typed, isSecure),
     tls,
+    namespace,
+    route,
     ...loginOf(options, variable),
   };
+}
+
+/** A refusal does not repeat the flag, which may hold a password. */
+function routeOf({ ssh, proxy }: ConnectionOptions): RouteSettings {
+  if (ssh !== undefined) {
+    const address = readSshAddress(ssh);
+    if (!address) throw new CommandError('USAGE', words.ssh, words.sshNext);
+    return { kind: 'system-ssh', ...address };
+  }
+  if (proxy === undefined) return { kind: 'direct' };
+  const [, scheme, user = '', place = ''] = /^(socks5h?|http):\/\/(?:([^:]+)@)?(.*)$/.exec(proxy) ?? [];
+  const address = readProxyAddress(place);
+  if (!address) throw new CommandError('USAGE', words.proxy, words.proxyNext);
+  return { kind: scheme === 'http' ? 'http-proxy' : 'socks5', ...address, user };
 }
 
 /** As Go reads a boolean. */

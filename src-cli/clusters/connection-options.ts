@@ -14,6 +14,9 @@ export interface ConnectionOptions {
   readonly user?: string;
   readonly password?: string;
   readonly insecureSkipTlsVerify?: boolean;
+  readonly namespace?: string;
+  readonly ssh?: string;
+  readonly proxy?: string;
 }
 
 /** Adds `--connection` and etcdctl's own flags to a command that has `--name`. `withConnection` reads them. */
@@ -34,5 +37,15 @@ export function addConnectionOptions(command: Command): Command {
   return command
     .option('--user <name[:password]>', help.user)
     .option('--password <password>', help.password)
+    .optionsGroup('Options:');
+}
+
+/** As `addConnectionOptions`, with a route and a namespace. Only a command that talks to etcd itself can follow them. */
+export function addRoutedConnectionOptions(command: Command): Command {
+  return addConnectionOptions(command)
+    .optionsGroup(help.anyCluster)
+    .addOption(new Option('--namespace <prefix>', help.namespace).conflicts('connection'))
+    .addOption(new Option('--ssh <host>', help.ssh).conflicts(['connection', 'name', 'proxy']))
+    .addOption(new Option('--proxy <url>', help.proxy).conflicts(['connection', 'name']))
     .optionsGroup('Options:');
 }

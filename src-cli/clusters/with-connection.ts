@@ -1,11 +1,13 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { ConnectionSecrets } from '@shared/contract/connections';
 import { type EngineClient, withEngine } from '../../src-main/control/client';
 import type { Invocation } from '../frame/action';
-import { askPassword } from './ask-password';
+import { askPassword, askSecret } from './ask-password';
 import { type Choice, chooseConnection, type Known } from './choose-connection';
 import { readFlags } from './connection-flags';
 import type { ConnectionOptions } from './connection-options';
 import { clustersOf, connectionsOf, current } from './live';
+import { missingPassword, SecretNeeded, secretThatFixes } from './missing-secrets';
 
 /** Thrown by `work`, or for it, when only the user has the password. `connection` is as in `Reach`. */
 export class PasswordNeeded extends Error {
@@ -23,7 +25,7 @@ export class PasswordNeeded extends Error {
  */
 export type Reach = (name: string | null) => Promise<{ connection: ConnectionRef; choice: Choice }>;
 
-/** Runs `work`, which connects to the clusters that it needs. Asks for a missing password, and holds no engine meanwhile. */
+/** Runs `work`, which connects to the clusters that it needs. Asks for missing secrets, and holds no engine meanwhile. */
 export async function withConnections<T>(
   { options, output, signal }: Invocation<ConnectionOptions>,
   work: (engine: EngineClient, reach: Reach) => Promise<T>,
@@ -31,27 +33,48 @@ export async function withConnections<T>(
 ): Promise<T> {
   const flags = readFlags(options, process.env);
   const passwords = new Map<string | null, string | null>([[null, flags.password]]);
+  /** Those that the user has typed, by the name of their connection. */
+  const secrets = new Map<string, ConnectionSecrets>();
+  const secretsOf = (choice: Choice) => secrets.get(choice.name) ?? {};
   const attempt = async (engine: EngineClient) => {
     const known = await knownTo(engine, signal);
     const reached = new Map<string | null, Awaited<ReturnType<Reach>>>();
-    return work(engine, async (name) => {
+    const choices: Choice[] = [];
+    const reach: Reach = async (name) => {
       const password = passwords.get(name) ?? null;
       const named = name === null ? options : { connection: name };
       const given = name === null ? flags : readFlags(named, {});
       const choice = chooseConnection(known, named, { ...given, password }, process.env);
-      if (choice.ref === null && choice.user !== null && password === null)
-        throw new PasswordNeeded(choice.user, name);
-      const found = reached.get(name) ?? { connection: await connect(engine, choice), choice };
+      const missing = missingPassword(choice, secretsOf(choice));
+      if (missing) throw missing;
+      // The engine's own connection knows no typed secret, and a copy of it does not get the saved etcd password.
+      const isCopy = choice.ref === null || secrets.has(choice.name);
+      if (isCopy && choice.user !== null && password === null) throw new PasswordNeeded(choice.user, name);
+      choices.push(choice);
+      const found = reached.get(name) ?? {
+        connection: await connect(engine, isCopy ? { ...choice, ref: null } : choice, secretsOf(choice)),
+        choice,
+      };
       reached.set(name, found);
       return found;
-    });
+    };
+    try {
+      return await work(engine, reach);
+    } catch (error) {
+      throw choices.map((choice) => secretThatFixes(error, choice, secretsOf(choice))).find(Boolean) ?? error;
+    }
   };
   for (;;) {
     try {
       return await useEngine(attempt);
     } catch (error) {
-      if (!(error instanceof PasswordNeeded)) throw error;
+      if (!(error instanceof PasswordNeeded || error instanceof SecretNeeded)) throw error;
       output.endProgress();
+      if (error instanceof SecretNeeded) {
+        const { choice, secret, what } = error;
+        secrets.set(choice.name, { ...secretsOf(choice), [secret]: await askSecret(what, signal) });
+        continue;
+      }
       const { user, connection } = error;
       passwords.set(connection, await askPassword(connection ? `${user}@${connection}` : user, signal));
     }
@@ -78,16 +101,23 @@ export async function knownTo(engine: EngineClient, signal: AbortSignal): Promis
 }
 
 /** The engine's own connection, or an unsaved one that lasts as long as the command is connected, so that it can still cancel its job. */
-export async function connect(engine: EngineClient, choice: Choice): Promise<ConnectionRef> {
-  const { ref, endpoints, tls, roundTripMs, user, password } = choice;
+export async function connect(
+  engine: EngineClient,
+  choice: Choice,
+  secrets: ConnectionSecrets = {},
+): Promise<ConnectionRef> {
+  const { ref, endpoints, tls, roundTripMs, namespace, route, saved, user, password } = choice;
   if (ref) return ref;
   const spec = {
     endpoints: [...endpoints],
     tls,
+    namespace,
+    route,
+    secrets,
     user: user === null ? null : { name: user, password: password ?? '' },
     ...(roundTripMs !== undefined && { roundTripMs }),
   };
-  const opened = await (await engine.connections.open({ spec })).next();
+  const opened = await (await engine.connections.open({ spec, ...(saved && { like: saved.id }) })).next();
   if (opened.done) throw new Error('The connection ended before it opened.');
   return opened.value;
 }

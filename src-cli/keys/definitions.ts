@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { addConnectionOptions } from '../clusters/connection-options';
+import { addRoutedConnectionOptions } from '../clusters/connection-options';
 import { onDemand } from '../frame/action';
 import { texts } from '../texts/index';
 
@@ -10,7 +10,7 @@ const secrets = () => new Option('--secrets <choice>', help.secrets).choices(['i
 /** Defines the commands for keys. They check `--format` themselves, because the lists of formats load the contract. */
 export function addKeyCommands(program: Command): void {
   const define = (name: string, description: string, examples: string) =>
-    addConnectionOptions(
+    addRoutedConnectionOptions(
       program.command(name).description(description).option('-n, --name <cluster>', texts.clusters.help.name),
     )
       .option('--separator <text>', help.separator)

@@ -35,6 +35,7 @@ export const clusters = {
     groups:
       'the nodes of each group, with commas; the rest forms one more (default: the smaller half against the larger one)',
     heal: 'heal all links',
+    upSecurity: 'what protects the client ports of a new cluster (default: none)',
     anyCluster: 'Another cluster (ETCDCTL_* variables work, too):',
     connection: 'a saved connection or a local cluster',
     endpoints: 'the endpoints, with commas',
@@ -44,6 +45,9 @@ export const clusters = {
     user: 'the user, with or without a password',
     password: 'the password; without it, the command asks',
     insecure: 'accept any server certificate',
+    namespace: 'a prefix that is put before every key',
+    ssh: 'connect through [user@]host[:port] with the system’s ssh',
+    proxy: 'connect through socks5://[user@]host:port or http://[user@]host:port',
     wholeNumber: 'It must be a whole number.',
   },
 
@@ -76,10 +80,26 @@ export const clusters = {
     userInEndpoint: (endpoint: string) => `“${endpoint}” contains a user. Use --user instead.`,
     pair: 'A client certificate and its key go together.',
     pairNext: 'Give both --cert and --key.',
+    namespace: 'The namespace is not a valid prefix.',
+    namespaceNext: 'Give at most 1,000 characters, and write a backslash twice.',
+    ssh: 'The value of --ssh is not an SSH host.',
+    sshNext: 'Give [user@]host[:port], or an alias of ~/.ssh/config.',
+    proxy: 'The value of --proxy is not the address of a proxy.',
+    proxyNext:
+      'Give socks5://[user@]host:port or http://[user@]host:port. The command asks for the password.',
     prompt: (user: string) => `Password of ${user}: `,
     noTerminal: (user: string) => `The password of “${user}” is needed, and there is no terminal to ask on.`,
     noPassword: (user: string) => `The password of “${user}” is needed.`,
     noPasswordNext: 'Give it with --password, or in ETCDCTL_PASSWORD.',
+    secretPrompt: (what: string) => `Enter ${what}: `,
+    noSecret: (what: string) => `This connection needs ${what}.`,
+    noSecretNext: 'Run the command in a terminal, or enter it in the window and leave Quorate open.',
+    secrets: {
+      password: (host: string) => `the password for ${host}`,
+      sshKey: (host: string) => `the passphrase of the SSH key for ${host}`,
+      clientKey: 'the passphrase of the client key',
+      sudo: 'the password for sudo',
+    },
     trust: 'Give the CA that signed it with --cacert.',
     signIn: 'Give the right user with --user, and the command asks for the password.',
   },
@@ -91,6 +111,9 @@ export const clusters = {
     endpoints: (endpoints: readonly string[]) => `Endpoints: ${endpoints.join(',')}`,
     otherSize: (name: string, has: number, wanted: number) =>
       `The cluster “${name}” exists and has ${nodes(has)}, not ${wanted}.`,
+    otherSecurity: (name: string, has: string, wanted: string) =>
+      `The cluster “${name}” exists and has the security “${has}”, not “${wanted}”.`,
+    credentials: (name: string) => `For its credentials, run: eval "$(quorate env --name ${typed(name)})"`,
     otherEtcd: (name: string, has: string, wanted: string) =>
       `The cluster “${name}” exists and runs etcd ${has}, not ${wanted}.`,
     otherNext: (name: string) =>

@@ -42,9 +42,19 @@ describe('a file of etcd-workbench', () => {
     {
       name: 'dev',
       connection: {
-        ...{ host: '10.0.0.5', port: 2379, namespace: '/a\\b/', user: { username: 'root', password: 'hunter2' } },
+        ...{
+          host: '10.0.0.5',
+          port: 2379,
+          namespace: '/a\\b/',
+          user: { username: 'root', password: 'hunter2' },
+        },
         tls: { domain: 'etcd', cert: [numbers(first), numbers(second)], identity: null },
-        ssh: { host: 'gate', port: 22, user: 'ann', identity: { key: { key: numbers(key), passphrase: 'sesame' } } },
+        ssh: {
+          host: 'gate',
+          port: 22,
+          user: 'ann',
+          identity: { key: { key: numbers(key), passphrase: 'sesame' } },
+        },
       },
     },
   ]);
@@ -55,7 +65,10 @@ describe('a file of etcd-workbench', () => {
       {
         ...{ name: 'dev', endpoints: ['https://10.0.0.5:2379'], user: 'root', password: 'hunter2' },
         ...{ namespace: '/a\\\\b/', access: 'confirm', tls: { ca: '/kept/ca.pem', serverName: 'etcd' } },
-        route: { kind: 'ssh', server: { host: 'gate', user: 'ann', signIn: 'key', keyFile: '/kept/ssh-key' } },
+        route: {
+          kind: 'ssh',
+          server: { host: 'gate', user: 'ann', signIn: 'key', keyFile: '/kept/ssh-key' },
+        },
         secrets: { 'ssh-passphrase:/kept/ssh-key': 'sesame' },
       },
     ]);
@@ -73,7 +86,11 @@ describe('a file of etcd-workbench', () => {
   });
 
   it('names the wrong field of one entry, and offers the others', () => {
-    const entries = [{ name: 'a', connection: { host: 'a', port: 'x' } }, 7, { connection: { host: '::1', port: 1 } }];
+    const entries = [
+      { name: 'a', connection: { host: 'a', port: 'x' } },
+      7,
+      { connection: { host: '::1', port: 1 } },
+    ];
     expect(previewImport(wbc(entries), []).entries).toMatchObject([
       { kind: 'invalid', name: 'a', field: 'connection.port' },
       { kind: 'invalid', field: '' },
@@ -87,9 +104,15 @@ describe('the settings of etcdmanager', () => {
 
   it('give a connection for each profile', () => {
     expect(previewImport(file(text), []).entries).toMatchObject([
-      { kind: 'ready', settings: { name: 'default', endpoints: ['http://127.0.0.1:2379'], access: 'read-write' } },
+      {
+        kind: 'ready',
+        settings: { name: 'default', endpoints: ['http://127.0.0.1:2379'], access: 'read-write' },
+      },
       { kind: 'ready', settings: { name: 'Zürich', endpoints: ['http://etcd.example:2379'], user: 'ann' } },
-      { kind: 'incomplete', failure: { code: 'CERTIFICATE_UNREADABLE', data: { reason: { kind: 'missing' } } } },
+      {
+        kind: 'incomplete',
+        failure: { code: 'CERTIFICATE_UNREADABLE', data: { reason: { kind: 'missing' } } },
+      },
     ]);
   });
 
@@ -143,7 +166,11 @@ describe('an export', () => {
     const connections = [
       { ...prod, route: { kind: 'system-ssh', host: 'gate', port: null, user: '' } },
       { ...prod, route: { kind: 'kubectl', context: '', namespace: '', pod: 'etcd-0' } },
-      { ...prod, route: { kind: 'ssh', server, jumps: [] }, tls: { ...noTls, preset: { kind: 'k3s', sudoAgreed: true } } },
+      {
+        ...prod,
+        route: { kind: 'ssh', server, jumps: [] },
+        tls: { ...noTls, preset: { kind: 'k3s', sudoAgreed: true } },
+      },
     ];
     const edited = file(JSON.stringify({ format: 'quorate-connections', connections }));
     expect(previewImport(edited, []).entries).toMatchObject([

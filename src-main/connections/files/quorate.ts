@@ -20,7 +20,8 @@ export function exportText(connections: readonly ConnectionSettings[], home: str
   const exported = connections.map((connection) => {
     // The schema drops every field that it does not name.
     const { tls, route, ...settings } = withoutConsent(v.parse(connectionSettings, connection));
-    if (route.kind === 'ssh') for (const host of [route.server, ...route.jumps]) host.keyFile = portable(host.keyFile);
+    if (route.kind === 'ssh')
+      for (const host of [route.server, ...route.jumps]) host.keyFile = portable(host.keyFile);
     const files = { ca: portable(tls.ca), certificate: portable(tls.certificate), key: portable(tls.key) };
     return { ...settings, tls: { ...tls, ...files }, route };
   });
@@ -46,5 +47,7 @@ export function quorateSource(data: unknown, name: string): ConnectionSource | n
 /** Only the user who sits at the window can agree to sudo. */
 function withoutConsent(settings: ConnectionSettings): ConnectionSettings {
   const { preset } = settings.tls;
-  return preset ? { ...settings, tls: { ...settings.tls, preset: { ...preset, sudoAgreed: false } } } : settings;
+  return preset
+    ? { ...settings, tls: { ...settings.tls, preset: { ...preset, sudoAgreed: false } } }
+    : settings;
 }

@@ -41,7 +41,9 @@ export const portNumber = v.pipe(
 /** Bytes as a list of numbers, as Node writes a Buffer, or as text. */
 export const embeddedBytes = v.pipe(
   v.union([v.array(v.number()), v.object({ data: v.array(v.number()) }), v.string()]),
-  v.transform((held) => (typeof held === 'string' ? Buffer.from(held) : Buffer.from('data' in held ? held.data : held))),
+  v.transform((held) =>
+    typeof held === 'string' ? Buffer.from(held) : Buffer.from('data' in held ? held.data : held),
+  ),
 );
 
 /** The endpoints for a tool's host field, into which people also type a scheme, a port or several hosts. */

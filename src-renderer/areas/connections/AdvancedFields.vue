@@ -19,7 +19,9 @@ const emit = defineEmits<{ change: [part: Partial<ConnectionForm>] }>();
 /** Open as long as there is something in it that matters. It never folds by itself, since the user may be typing in it. */
 const isOpen = ref(false);
 watchEffect(() => {
-  const ofTls = form.route.preset ? form.serverName !== '' || form.skipVerify || 'serverName' in errors : usesTls(form);
+  const ofTls = form.route.preset
+    ? form.serverName !== '' || form.skipVerify || 'serverName' in errors
+    : usesTls(form);
   isOpen.value ||= ofTls || form.namespace !== '' || form.roundTripMs !== ROUND_TRIP_MS.usual;
 });
 
@@ -41,7 +43,12 @@ const namespaceHint = computed(() =>
         :has-passphrase="savedSecretFields(form).has('keyPassphrase')"
         @change="(part) => emit('change', part)"
       />
-      <UiField v-slot="field" :label="t('connections.form.namespace')" :hint="namespaceHint" :error="errors.namespace">
+      <UiField
+        v-slot="field"
+        :label="t('connections.form.namespace')"
+        :hint="namespaceHint"
+        :error="errors.namespace"
+      >
         <UiTextInput
           v-bind="field"
           mono

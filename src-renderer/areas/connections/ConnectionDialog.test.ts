@@ -29,7 +29,10 @@ const test = {
 };
 vi.mock('../../connection/remotes', () => ({ useRemotes: () => remotes }));
 vi.mock('../../connection/current', () => ({ useConnection: () => current }));
-vi.mock('./endpoint-test/connection-test', async (original) => ({ ...(await original<object>()), useConnectionTest: () => test }));
+vi.mock('./endpoint-test/connection-test', async (original) => ({
+  ...(await original<object>()),
+  useConnectionTest: () => test,
+}));
 vi.mock('../../navigation/shown-area', () => ({ openArea }));
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
@@ -54,7 +57,10 @@ const staging: RemoteConnection = {
   hasPassword: false,
   tls: { ca: null, certificate: null, key: null, serverName: null, skipVerify: false },
   roundTripMs: 2000,
-access: 'read-write', namespace: '', route: { kind: 'direct' }, savedSecrets: [],
+  access: 'read-write',
+  namespace: '',
+  route: { kind: 'direct' },
+  savedSecrets: [],
 };
 
 enableAutoUnmount(afterEach);

@@ -90,9 +90,7 @@ watch(
     if (!now) return;
     empty.value = imported
       ? formOfSettings(imported)
-      : emptyForm(
-          leastUsedColour(current.connections.map(({ colour }) => colour)),
-        );
+      : emptyForm(leastUsedColour(current.connections.map(({ colour }) => colour)));
     changedElsewhere.value = false;
     restored.value = isChanged(base.value, typed.value);
     mistakes.reset();
@@ -144,7 +142,12 @@ function onDragLeave({ currentTarget, relatedTarget }: DragEvent): void {
 const defaultName = computed(() => {
   const name = routeName(form.value.route) ?? nameOf(form.value.endpoints);
   const others = remotes.connections.filter(({ id }) => id !== connection?.id);
-  return name === null ? null : freeName(name, others.map((other) => other.name));
+  return name === null
+    ? null
+    : freeName(
+        name,
+        others.map((other) => other.name),
+      );
 });
 const first = computed(() => {
   const field = cause && fieldOf(cause, base.value);
@@ -270,12 +273,19 @@ function askToDelete(): void {
       <UiButton v-if="connection" class="destroys" variant="ghost" :icon="Trash2" @click="askToDelete">
         {{ t('connections.form.delete') }}
       </UiButton>
-      <UiButton v-else-if="!imported" variant="ghost" :icon="FileInput" @click="remotes.asking = { about: 'import' }">
+      <UiButton
+        v-else-if="!imported"
+        variant="ghost"
+        :icon="FileInput"
+        @click="remotes.asking = { about: 'import' }"
+      >
         {{ t('connections.form.import') }}
       </UiButton>
       <span class="flex-1"></span>
       <UiButton @click="cancel">{{ t('connections.form.cancel') }}</UiButton>
-      <UiButton v-if="!imported" :busy="saving === 'save'" @click="save('save')">{{ t('connections.form.save') }}</UiButton>
+      <UiButton v-if="!imported" :busy="saving === 'save'" @click="save('save')">{{
+        t('connections.form.save')
+      }}</UiButton>
       <!-- Outside the form but tied to it by id: the footer stays visible while the form scrolls. -->
       <UiButton variant="primary" type="submit" :form="formId" :busy="saving === submitted">
         {{ imported ? t('connections.form.save') : t('connections.form.connect') }}

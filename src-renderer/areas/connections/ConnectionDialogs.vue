@@ -69,7 +69,17 @@ const isOpen = (about: Question['about']) => ({
     :dropped="remotes.asking.file"
     @review="(settings) => (reviewed = settings)"
   />
-  <ConnectionDialog v-if="reviewed" open :connection="null" :imported="reviewed" @update:open="reviewed = null" />
-  <ExportDialog v-if="remotes.asking?.about === 'export'" v-bind="isOpen('export')" :only="remotes.asking.id" />
+  <ConnectionDialog
+    v-if="reviewed"
+    open
+    :connection="null"
+    :imported="reviewed"
+    @update:open="reviewed = null"
+  />
+  <ExportDialog
+    v-if="remotes.asking?.about === 'export'"
+    v-bind="isOpen('export')"
+    :only="remotes.asking.id"
+  />
   <RouteQuestions />
 </template>

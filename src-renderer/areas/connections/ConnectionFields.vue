@@ -82,7 +82,9 @@ function pasteList(field: EventTarget | null, text: string): boolean {
 }
 
 /** Enough rows to show most connections in full. */
-const rows = computed(() => Math.min(8, Math.max(form.route.kind === 'direct' ? 3 : 2, form.endpoints.split('\n').length)));
+const rows = computed(() =>
+  Math.min(8, Math.max(form.route.kind === 'direct' ? 3 : 2, form.endpoints.split('\n').length)),
+);
 
 const endpointsHint = computed(() => {
   if (form.route.kind === 'direct') return t('connections.form.endpointsHint');
@@ -126,7 +128,12 @@ const passwordHint = computed(() => {
         @update:model-value="chooseColour"
       />
     </div>
-    <ReachFields :form="form" :errors="errors" :secrets-kept="secretsKept" @change="(part) => emit('change', part)" />
+    <ReachFields
+      :form="form"
+      :errors="errors"
+      :secrets-kept="secretsKept"
+      @change="(part) => emit('change', part)"
+    />
     <div class="col-span-2 flex flex-col gap-2" @paste="onPaste">
       <UiField
         v-slot="field"
@@ -178,6 +185,11 @@ const passwordHint = computed(() => {
         @update:model-value="(password) => emit('change', { password })"
       />
     </UiField>
-    <AdvancedFields class="col-span-2" :form="form" :errors="errors" @change="(part) => emit('change', part)" />
+    <AdvancedFields
+      class="col-span-2"
+      :form="form"
+      :errors="errors"
+      @change="(part) => emit('change', part)"
+    />
   </div>
 </template>

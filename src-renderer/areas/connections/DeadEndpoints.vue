@@ -15,7 +15,9 @@ const { endpoints, signIn } = defineProps<{
 }>();
 
 /** What the route needs from the user, such as a password. */
-const remedy = computed(() => (signIn ? null : endpoints.map(({ failure }) => remedyFor(failure)).find(Boolean)));
+const remedy = computed(() =>
+  signIn ? null : endpoints.map(({ failure }) => remedyFor(failure)).find(Boolean),
+);
 </script>
 
 <template>

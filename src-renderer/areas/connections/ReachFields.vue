@@ -29,7 +29,11 @@ function chooseRoute(chosen: string): void {
   if (kind) changeRoute({ kind, preset: null, sudoAgreed: false });
   else if (!form.route.preset)
     emit('change', {
-      route: { ...form.route, kind: form.route.kind === 'system-ssh' ? 'system-ssh' : 'ssh', preset: 'kubeadm' },
+      route: {
+        ...form.route,
+        kind: form.route.kind === 'system-ssh' ? 'system-ssh' : 'ssh',
+        preset: 'kubeadm',
+      },
       endpoints: form.endpoints.trim() || PRESET_START.endpoint,
     });
 }
@@ -61,7 +65,12 @@ function chooseAccess(chosen: string): void {
     />
   </UiField>
   <div v-if="form.route.kind !== 'direct'" class="col-span-2">
-    <RouteFields :route="form.route" :saved="savedSecretFields(form)" :errors="errors" @change="changeRoute" />
+    <RouteFields
+      :route="form.route"
+      :saved="savedSecretFields(form)"
+      :errors="errors"
+      @change="changeRoute"
+    />
     <p v-if="!secretsKept && hasTypedSecret(form)" class="mt-1 text-xs text-ink-faint">
       {{ t('connections.form.secretsInMemory') }}
     </p>

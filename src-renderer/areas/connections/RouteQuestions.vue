@@ -37,7 +37,10 @@ provideRemedies((failure) => {
   const cause = causesOf(failure).find(secretWanted);
   const secret = cause && secretWanted(cause);
   if (!remote || remotes.asking || !secret) return null;
-  return { label: t(`routes.enter.${secret}`), run: () => (remotes.asking = { about: 'signIn', id: remote.id, cause }) };
+  return {
+    label: t(`routes.enter.${secret}`),
+    run: () => (remotes.asking = { about: 'signIn', id: remote.id, cause }),
+  };
 });
 </script>
 

@@ -13,7 +13,9 @@ export function fieldOf(failure: FailureValue, form: ConnectionForm): FormField 
   const fitting = secretFields(form.route).filter(({ kind }) => kind === secret);
   // A hop is named after what ~/.ssh/config makes of it, which need not be what was typed.
   const named = fitting.filter(({ host, name }) =>
-    'path' in failure.data ? name.endsWith(failure.data.path) : 'hop' in failure.data && failure.data.hop.includes(host),
+    'path' in failure.data
+      ? name.endsWith(failure.data.path)
+      : 'hop' in failure.data && failure.data.hop.includes(host),
   );
   const likely = named.length > 0 ? named : fitting;
   return (likely.find(({ field, typed }) => typed === '' && !saved.has(field)) ?? likely[0])?.field ?? null;

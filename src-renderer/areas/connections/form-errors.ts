@@ -9,7 +9,10 @@ import { type ConnectionForm, type FormField, problemsOf } from './form';
 import { secretWanted } from './route/route-failures';
 
 /** What the dialog says is wrong: mistakes in its input, and what the engine or an endpoint refused. */
-export function useFormErrors(form: Readonly<Ref<ConnectionForm>>, test: Pick<RunningTest, 'result' | 'error'>) {
+export function useFormErrors(
+  form: Readonly<Ref<ConnectionForm>>,
+  test: Pick<RunningTest, 'result' | 'error'>,
+) {
   /** Whether to show the mistakes of all fields; otherwise only of those the user has left. */
   const tried = ref(false);
   const left = ref<ReadonlySet<string>>(new Set());

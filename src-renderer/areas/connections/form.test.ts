@@ -2,7 +2,16 @@ import type { RemoteConnection } from '@shared/contract/connections';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { describe, expect, it } from 'vitest';
 import { fieldOf } from './failure-field';
-import { accessOf, draftOf, emptyForm, formOf, problemsOf, savedSecretFields, usesKept, withPasted } from './form';
+import {
+  accessOf,
+  draftOf,
+  emptyForm,
+  formOf,
+  problemsOf,
+  savedSecretFields,
+  usesKept,
+  withPasted,
+} from './form';
 import { directForm, emptyHost } from './route/route-form';
 
 const prod: RemoteConnection = {
@@ -14,7 +23,10 @@ const prod: RemoteConnection = {
   hasPassword: true,
   tls: { ca: '/ca.pem', certificate: null, key: null, serverName: 'etcd.example', skipVerify: false },
   roundTripMs: 5000,
-access: 'read-write', namespace: '', route: { kind: 'direct' }, savedSecrets: [],
+  access: 'read-write',
+  namespace: '',
+  route: { kind: 'direct' },
+  savedSecrets: [],
 };
 const secure = { endpoints: 'https://a:2379' };
 const filled = { ...emptyForm('indigo'), name: 'prod', endpoints: 'http://a:2379' };
@@ -197,7 +209,10 @@ describe('the route of a connection', () => {
     const other = { ...emptyHost, address: 'ssh bob@other', signIn: 'password', secret: 'pw' } as const;
     const moved = { ...form, route: { ...form.route, server: other } };
     expect(savedSecretFields(moved).size).toBe(0);
-    expect(draftOf(moved)).toMatchObject({ secrets: { 'ssh-password:bob@other:': 'pw' }, sendSavedPassword: true });
+    expect(draftOf(moved)).toMatchObject({
+      secrets: { 'ssh-password:bob@other:': 'pw' },
+      sendSavedPassword: true,
+    });
   });
 
   it('stays when a command is pasted', () => {

@@ -61,8 +61,7 @@ export interface ConnectionForm {
   readonly saved: RemoteConnection | null;
 }
 export type FormField =
-  | Exclude<keyof ConnectionForm, 'keptFor' | 'wasEncrypted' | 'isElsewhere' | 'saved' | 'route'>
-  | RouteField;
+  Exclude<keyof ConnectionForm, 'keptFor' | 'wasEncrypted' | 'isElsewhere' | 'saved' | 'route'> | RouteField;
 
 /** What is wrong with some of the fields. */
 export type FormProblems = Readonly<Partial<Record<FormField, Words>>>;

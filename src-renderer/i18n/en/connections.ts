@@ -38,7 +38,8 @@ export default {
     password: 'Password',
     passwordKept: 'The saved password is used unless you type another.',
     passwordGoesTo: 'Unless you type another, the saved password now goes to {endpoints}.',
-    secretsInMemory: 'This system has no secure storage, so passwords and passphrases last only until Quorate closes.',
+    secretsInMemory:
+      'This system has no secure storage, so passwords and passphrases last only until Quorate closes.',
     passwordElsewhere: 'Type the password: the saved one is for other endpoints or TLS settings.',
     passwordInMemory: 'This system has no secure storage, so it is kept only until Quorate closes.',
     inTheOpen: 'With http://, it crosses the network unencrypted.',
@@ -63,7 +64,8 @@ export default {
     namespace: 'Namespace',
     namespacePlaceholder: 'none',
     namespaceHint: 'A prefix, such as /app/. You see only its keys, without it.',
-    namespaceChanged: 'With another namespace, the bookmarks, watches and undo history of this connection start anew.',
+    namespaceChanged:
+      'With another namespace, the bookmarks, watches and undo history of this connection start anew.',
     namespaceInvalid: 'Type at most 1,000 characters. Write a backslash twice.',
     roundTrip: 'Slowest round trip',
     roundTripHint: 'Raise it for very slow networks.',
@@ -143,7 +145,8 @@ export default {
     summary: '{ok} of {n} endpoint works | {ok} of {n} endpoints work',
     routeBroken: 'The route does not work, so no endpoint was asked',
     certificate: { server: 'Server certificate', client: 'Client certificate', ca: 'CA certificate' },
-    validUntil: 'valid until {date}, less than a day | valid until {date}, {n} more day | valid until {date}, {n} more days',
+    validUntil:
+      'valid until {date}, less than a day | valid until {date}, {n} more day | valid until {date}, {n} more days',
     expired: 'expired on {date}',
     asking: 'asking…',
     ok: 'answers',
@@ -164,7 +167,8 @@ export default {
 
   import: {
     title: 'Import connections',
-    intro: 'From an export of Quorate, etcd-workbench (.wbc) or etcdmanager. Your saved connections stay as they are.',
+    intro:
+      'From an export of Quorate, etcd-workbench (.wbc) or etcdmanager. Your saved connections stay as they are.',
     choose: 'Choose file…',
     chooseOther: 'Choose another file…',
     drop: 'or drop it here',

@@ -91,7 +91,8 @@ export default {
     title: 'Trust the SSH host {host}?',
     text: 'Quorate does not know this host yet, and has sent it no password or key.',
     fingerprint: 'Fingerprint of its {type} key',
-    compare: 'Trust it only if its administrator gives you the same fingerprint, or if this prints it on the host:',
+    compare:
+      'Trust it only if its administrator gives you the same fingerprint, or if this prints it on the host:',
     trust: 'Trust this host',
     check: 'Check the host key…',
   },

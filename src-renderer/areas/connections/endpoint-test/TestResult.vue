@@ -36,14 +36,20 @@ const tones = { fine: 'text-ink-muted', soon: 'text-warn', expired: 'text-danger
     @cancel="emit('cancel')"
   >
     <template #before>
-      <li v-for="(hop, at) in result.hops" :key="at" class="flex gap-2 border-t border-line px-3 py-1.5 text-sm">
+      <li
+        v-for="(hop, at) in result.hops"
+        :key="at"
+        class="flex gap-2 border-t border-line px-3 py-1.5 text-sm"
+      >
         <CircleX v-if="hop.failure" class="mt-0.5 size-3.5 shrink-0 text-danger" aria-hidden="true" />
         <CircleCheck v-else class="mt-0.5 size-3.5 shrink-0 text-ok" aria-hidden="true" />
         <div class="min-w-0 flex-1">
           <p class="flex flex-wrap items-baseline gap-x-3">
             <span>{{ t(`routes.hop.${hop.kind}`) }}</span>
             <span class="font-mono break-all select-text" :data-hint="hop.fingerprint">{{ hop.name }}</span>
-            <span class="sr-only">{{ hop.failure ? t('connections.test.failed') : t('connections.test.ok') }}</span>
+            <span class="sr-only">{{
+              hop.failure ? t('connections.test.failed') : t('connections.test.ok')
+            }}</span>
             <span v-if="!hop.failure" class="text-ink-muted">{{ formatMs(hop.ms) }}</span>
           </p>
           <p v-if="hop.failure" class="wrap-anywhere select-text">
@@ -57,7 +63,11 @@ const tones = { fine: 'text-ink-muted', soon: 'text-warn', expired: 'text-danger
       </li>
     </template>
     <template #after>
-      <li v-for="line in certificates" :key="line.id" class="flex gap-2 border-t border-line px-3 py-1.5 text-sm">
+      <li
+        v-for="line in certificates"
+        :key="line.id"
+        class="flex gap-2 border-t border-line px-3 py-1.5 text-sm"
+      >
         <FileBadge class="mt-0.5 size-3.5 shrink-0" :class="tones[line.state]" aria-hidden="true" />
         <p class="flex min-w-0 flex-1 flex-wrap items-baseline gap-x-3">
           <span>{{ line.role }}</span>
@@ -67,5 +77,10 @@ const tones = { fine: 'text-ink-muted', soon: 'text-warn', expired: 'text-danger
       </li>
     </template>
   </EndpointReports>
-  <HostKeyDialog v-if="hostKey && isAsking" :host-key="hostKey" @trusted="emit('retry')" @close="isAsking = false" />
+  <HostKeyDialog
+    v-if="hostKey && isAsking"
+    :host-key="hostKey"
+    @trusted="emit('retry')"
+    @close="isAsking = false"
+  />
 </template>

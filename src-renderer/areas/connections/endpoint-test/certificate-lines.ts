@@ -15,7 +15,10 @@ export interface CertificateLine {
 }
 
 /** The certificates in words, the first to expire first. Members that share one get one line. `now` is in milliseconds. */
-export function certificateLines(certificates: readonly CertificateReport[], now: number): readonly CertificateLine[] {
+export function certificateLines(
+  certificates: readonly CertificateReport[],
+  now: number,
+): readonly CertificateLine[] {
   const lines = certificates
     .toSorted((some, other) => Date.parse(some.expiresAt) - Date.parse(other.expiresAt))
     .map(({ role, subject, endpoint, expiresAt }): CertificateLine => {
@@ -25,7 +28,10 @@ export function certificateLines(certificates: readonly CertificateReport[], now
         id: `${role} ${subject} ${expiresAt}`,
         role: t(`connections.test.certificate.${role}`),
         subject: subject || (endpoint ?? ''),
-        lasts: days < 0 ? t('connections.test.expired', { date }) : t('connections.test.validUntil', { date }, days),
+        lasts:
+          days < 0
+            ? t('connections.test.expired', { date })
+            : t('connections.test.validUntil', { date }, days),
         state: days < 0 ? 'expired' : days < SOON_DAYS ? 'soon' : 'fine',
       };
     });

@@ -28,7 +28,9 @@ export function useConnectionTest(): RunningTest {
     abort.abort();
     running.value = false;
     result.value &&= {
- ...result.value, reports: result.value.reports.filter(({ outcome }) => outcome.kind !== 'asking') };
+      ...result.value,
+      reports: result.value.reports.filter(({ outcome }) => outcome.kind !== 'asking'),
+    };
   }
 
   function forget(): void {

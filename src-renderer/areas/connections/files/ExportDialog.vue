@@ -45,9 +45,18 @@ async function save(): Promise<void> {
 </script>
 
 <template>
-  <UiDialog v-model:open="open" :title="t('connections.export.title')" :description="t('connections.export.intro')">
+  <UiDialog
+    v-model:open="open"
+    :title="t('connections.export.title')"
+    :description="t('connections.export.intro')"
+  >
     <ul class="divide-y divide-line rounded-lg border border-line bg-surface">
-      <CheckRow v-if="all.length > 1" :name="t('connections.summary.all')" :checked="allState" @toggle="toggleAll" />
+      <CheckRow
+        v-if="all.length > 1"
+        :name="t('connections.summary.all')"
+        :checked="allState"
+        @toggle="toggleAll"
+      />
       <CheckRow
         v-for="each in remotes.connections"
         :key="each.id"

@@ -44,7 +44,9 @@ const heading = computed(() => {
   const named = { name: file.value?.name, format: t(`connections.import.formats.${format}`) };
   return t('connections.import.found', named, entries.length);
 });
-const hasSecrets = computed(() => preview.value?.entries.some((entry) => entry.kind === 'ready' && entry.hasSecrets));
+const hasSecrets = computed(() =>
+  preview.value?.entries.some((entry) => entry.kind === 'ready' && entry.hasSecrets),
+);
 </script>
 
 <template>
@@ -72,8 +74,13 @@ const hasSecrets = computed(() => preview.value?.entries.some((entry) => entry.k
         </ul>
         <UiBanner v-if="hasSecrets" tone="info" :title="t('connections.import.secrets')" />
       </template>
-      <div v-else class="flex flex-col items-center gap-2 rounded-lg border border-dashed border-line-strong py-8">
-        <UiButton :icon="FileInput" :busy="isBusy" @click="choose">{{ t('connections.import.choose') }}</UiButton>
+      <div
+        v-else
+        class="flex flex-col items-center gap-2 rounded-lg border border-dashed border-line-strong py-8"
+      >
+        <UiButton :icon="FileInput" :busy="isBusy" @click="choose">{{
+          t('connections.import.choose')
+        }}</UiButton>
         <p class="text-sm text-ink-faint">{{ t('connections.import.drop') }}</p>
       </div>
       <UiFailure v-if="error" :error="error" />
@@ -83,7 +90,12 @@ const hasSecrets = computed(() => preview.value?.entries.some((entry) => entry.k
         {{ t('connections.import.chooseOther') }}
       </UiButton>
       <UiButton @click="open = false">{{ t('connections.import.close') }}</UiButton>
-      <UiButton variant="primary" :busy="isBusy && preview !== null" :disabled="chosen.length === 0" @click="save">
+      <UiButton
+        variant="primary"
+        :busy="isBusy && preview !== null"
+        :disabled="chosen.length === 0"
+        @click="save"
+      >
         {{ t('connections.import.submit', {}, chosen.length) }}
       </UiButton>
     </template>

@@ -65,7 +65,9 @@ export function useConnectionImport() {
   /** Imports the chosen connections. Returns how many were saved, and whether nothing is left to look at. */
   function submit(): Promise<{ readonly saved: number; readonly isDone: boolean } | undefined> {
     return attempt(async () => {
-      const results = file.value ? await engine.connectionFiles.import({ ...file.value, chosen: chosen.value }) : [];
+      const results = file.value
+        ? await engine.connectionFiles.import({ ...file.value, chosen: chosen.value })
+        : [];
       const saved = results.filter(({ failure }) => failure === null);
       failures.value = new Map(results.map(({ at, failure }) => [at, failure]));
       for (const { at } of saved) toggled.value.set(at, false);

@@ -46,7 +46,14 @@ const note = computed(() =>
       @update:model-value="choosePreset"
     />
     <div v-if="texts.length > 0" class="grid grid-cols-[3fr_2fr_2fr] gap-x-3">
-      <UiField v-for="name in texts" v-slot="field" :key="name" :label="t(`routes.field.${name}`)" :error="errors[name]" :data-field="name">
+      <UiField
+        v-for="name in texts"
+        v-slot="field"
+        :key="name"
+        :label="t(`routes.field.${name}`)"
+        :error="errors[name]"
+        :data-field="name"
+      >
         <UiTextInput
           v-bind="field"
           :mono="name !== 'proxyUser'"
@@ -94,7 +101,9 @@ const note = computed(() =>
         :model-value="route.sudoPassword"
         @update:model-value="(sudoPassword) => emit('change', { sudoPassword })"
       />
-      <p class="col-span-2 mt-2 font-mono text-xs wrap-anywhere text-ink-faint select-text">{{ `sudo ${presetCommand(route.preset)}` }}</p>
+      <p class="col-span-2 mt-2 font-mono text-xs wrap-anywhere text-ink-faint select-text">
+        {{ `sudo ${presetCommand(route.preset)}` }}
+      </p>
     </div>
   </section>
 </template>

@@ -31,7 +31,9 @@ function change(part: Partial<HostForm>): void {
 const search = ref('');
 const options = computed(() =>
   configured
-    .filter(({ alias, hostName }) => `${alias} ${hostName}`.toLowerCase().includes(search.value.toLowerCase()))
+    .filter(({ alias, hostName }) =>
+      `${alias} ${hostName}`.toLowerCase().includes(search.value.toLowerCase()),
+    )
     .filter(({ alias }) => alias !== host.value.address)
     .slice(0, 100)
     .map((each) => ({ value: each.alias, label: each.alias, hint: whereIs(each) })),
@@ -62,7 +64,14 @@ const isPassword = computed(() => host.value.signIn === 'password');
 
 <template>
   <div class="grid grid-cols-[3fr_2fr_2fr] gap-x-3 gap-y-3" role="group" :aria-label="label">
-    <UiField v-slot="field" :class="bySystem && 'col-span-3'" :label="label" :hint="hint" :error="errors[place]" :data-field="place">
+    <UiField
+      v-slot="field"
+      :class="bySystem && 'col-span-3'"
+      :label="label"
+      :hint="hint"
+      :error="errors[place]"
+      :data-field="place"
+    >
       <UiCombobox
         v-bind="field"
         mono

@@ -56,7 +56,12 @@ export const directForm: RouteForm = {
 };
 
 export function routeFormOf(route: RouteSettings, preset: TlsOptions['preset']): RouteForm {
-  const form = { ...directForm, kind: route.kind, preset: preset?.kind ?? null, sudoAgreed: preset?.sudoAgreed ?? false };
+  const form = {
+    ...directForm,
+    kind: route.kind,
+    preset: preset?.kind ?? null,
+    sudoAgreed: preset?.sudoAgreed ?? false,
+  };
   switch (route.kind) {
     case 'direct':
       return directForm;
@@ -66,9 +71,20 @@ export function routeFormOf(route: RouteSettings, preset: TlsOptions['preset']):
       return { ...form, server: { ...emptyHost, address: addressText(route) } };
     case 'socks5':
     case 'http-proxy':
-      return { ...directForm, kind: route.kind, proxy: addressText({ ...route, user: '' }), proxyUser: route.user };
+      return {
+        ...directForm,
+        kind: route.kind,
+        proxy: addressText({ ...route, user: '' }),
+        proxyUser: route.user,
+      };
     case 'kubectl':
-      return { ...directForm, kind: route.kind, context: route.context, podNamespace: route.namespace, pod: route.pod };
+      return {
+        ...directForm,
+        kind: route.kind,
+        context: route.context,
+        podNamespace: route.namespace,
+        pod: route.pod,
+      };
   }
 }
 
@@ -156,7 +172,9 @@ export function secretFields(form: RouteForm): readonly SecretField[] {
     return hostsIn(form).flatMap(([place, typed]) => {
       const host = hostOf(typed);
       const secret = host && sshSecret(host);
-      return secret ? [{ ...secret, field: `${place}.secret` as const, host: host.host, typed: typed.secret }] : [];
+      return secret
+        ? [{ ...secret, field: `${place}.secret` as const, host: host.host, typed: typed.secret }]
+        : [];
     });
   const route = routeOf(form);
   if (route?.kind !== 'socks5' && route?.kind !== 'http-proxy') return [];
