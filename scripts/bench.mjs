@@ -22,7 +22,9 @@ await runMain(async () => {
   });
   const wrapper = inElectron ? await window() : [];
   await provide(['etcd', ...(inElectron ? [] : [/** @type {const} */ ('browser')])]);
-  const command = [process.execPath, await bundled(), ...process.argv.slice(2)];
+  const names = process.argv.slice(2);
+  if (names.length === 0 || names.includes('route')) await provide(['ssh']);
+  const command = [process.execPath, await bundled(), ...names];
   return swept([...wrapper, ...command], { cwd: root, env: process.env });
 });
 

@@ -58,7 +58,8 @@ async function listings(filled: Filled): Promise<void> {
   print({ ...middle('ms'), name: `list.peers.${peers.keys}`, value: peers.ms });
 }
 
-async function listing(client: EtcdClient) {
+/** Lists all keys into a tree. */
+export async function listing(client: EtcdClient) {
   const stop = stopwatch();
   const start = performance.now();
   const { tree, holds, dispose } = openKeys(client);
