@@ -9,6 +9,8 @@ import { isSameConnection, nameOf } from '../connection/choice';
 import { connectionName } from '../connection/connection-name';
 import KubernetesWarning from '../connection/KubernetesWarning.vue';
 import { useConnection } from '../connection/current';
+import { toWriteIn } from '../connection/needs';
+import { rolesRefusal } from '../connection/refusal';
 import { isRecognised, recogniseStore } from '../connection/store-kind';
 import { t } from '../i18n/text';
 import UnfinishedJobs from '../jobs/UnfinishedJobs.vue';
@@ -82,6 +84,11 @@ function setCollisions(collisions: Collisions): void {
 
 const all = useConnection();
 const isTargetLocked = computed(() => target.value !== null && all.isReadOnly(target.value));
+const targetRefusal = computed(() => {
+  if (isTargetLocked.value) return t('ui.readOnly');
+  // Only the rights on the current connection are followed.
+  return isSameConnection(target.value, all.ref) ? rolesRefusal(toWriteIn(places.value.to?.prefix)) : null;
+});
 // A plan that was made for a locked connection has nothing to write with.
 watch(isTargetLocked, (isLocked) => {
   if (!isLocked && latest.value?.writing?.kind === 'readOnly') planAgain();
@@ -101,7 +108,7 @@ const notes = computed(() => [
 const refusal = computed(() => {
   if (!ready.value) return null;
   if (review.instead) return whyEmpty(ready.value);
-  return refusalOf(ready.value) ?? (isTargetLocked.value ? t('ui.readOnly') : null);
+  return refusalOf(ready.value) ?? targetRefusal.value;
 });
 /** The last text stays while the engine works out the next one, so that it does not flicker at each click. */
 const writing = computed<string>((last) => (ready.value?.writing ? writingText(ready.value) : (last ?? '')));

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { KeyRange } from '@shared/contract/keys';
 import type { Rights } from '@shared/contract/rights';
 import { Failure, isFailure } from '../../base/failure';
-import { type Disposable, DisposableStore, toDisposable } from '../../base/lifecycle';
+import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import { derived, type Live, LiveValue, pause } from '../../base/live';
 import { Maintenance } from '../gen/maintenance_pb';
 import { saysNoSuchUser } from '../tls/certificate-user';
@@ -89,11 +89,9 @@ export class GrantsWatch {
   hold(): DisposableStore {
     const held = new DisposableStore();
     if (this.#holders++ === 0) this.#restart();
-    held.add(
-      toDisposable(() => {
-        if (--this.#holders === 0) this.#looking.abort();
-      }),
-    );
+    held.defer(() => {
+      if (--this.#holders === 0) this.#looking.abort();
+    });
     let { user } = this.#client;
     held.add(
       this.#client.onReconnect(() => {

@@ -25,7 +25,7 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
     store = new DisposableStore();
     const files = await mkdtemp(join(tmpdir(), 'quorate-test-certificates-'));
     store.defer(() => rm(files, { recursive: true }));
-    ca = new TestCa(files);
+    ca = await TestCa.create(files);
   });
   afterEach(() => store.dispose());
 
@@ -37,7 +37,7 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
   }
 
   async function startWithoutUsers(...flags: readonly string[]) {
-    const server = ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
+    const server = await ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
     const [port = 0] = await freePorts(1);
     const secure = `https://127.0.0.1:${port}`;
     const cluster = await startCluster({
@@ -59,14 +59,14 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
   }
 
   it('that the endpoint does not take for a user ends in a request for a password', async () => {
-    const files = ca.issue('alice', { name: 'alice' });
+    const files = await ca.issue('alice', { name: 'alice' });
     for (const endpoint of Object.values(await start()))
       await expect(getKey(clientOf(endpoint, files), key)).rejects.toMatchObject({ code: 'AUTH_REQUIRED' });
   });
 
   it('adds no more entries to the Raft log once it is known that there are no users', async () => {
     const { secure } = await startWithoutUsers('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
-    const client = clientOf(secure, ca.issue('alice', { name: 'alice' }));
+    const client = clientOf(secure, await ca.issue('alice', { name: 'alice' }));
     const call = vi.spyOn(client, 'call');
     const asked = () => call.mock.calls.map(([method]) => method.name);
     store.add(GrantsWatch.of(client).follow(() => undefined));
@@ -76,7 +76,7 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
 
   it('that is refused leaves no socket open', async () => {
     const { secure } = await startWithoutUsers('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
-    const files = ca.issue('alice', {
+    const files = await ca.issue('alice', {
       name: 'alice',
       from: new Date('2020-01-01'),
       until: new Date('2021-01-01'),
@@ -93,10 +93,10 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
 
   it('that is renewed for another user signs in as that user', async () => {
     const { secure } = await start('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
-    const tls = { ...systemTls, ca: ca.file, ...ca.issue('client', { name: 'nobody' }) };
+    const tls = { ...systemTls, ca: ca.file, ...await ca.issue('client', { name: 'nobody' }) };
     const { client } = store.add(remoteOf([secure], { tls }));
     await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_USER_UNKNOWN' });
-    ca.issue('client', { name: 'alice' });
+    await ca.issue('client', { name: 'alice' });
     await until('it is another user', () => client.user === 'alice');
     await expect(getKey(client, key)).resolves.toBeDefined();
   });
@@ -104,14 +104,14 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
   it('that has expired works again once its files are renewed', async () => {
     const { secure } = await start('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
     const expired = { from: new Date('2020-01-01'), until: new Date('2021-01-01') };
-    const files = ca.issue('alice', { name: 'alice', ...expired });
+    const files = await ca.issue('alice', { name: 'alice', ...expired });
     const client = clientOf(secure, files);
     await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CLIENT_CERTIFICATE_REFUSED' });
-    await copyFile(ca.issue('new', { name: 'alice' }).certificate, files.certificate);
+    await copyFile((await ca.issue('new', { name: 'alice' })).certificate, files.certificate);
     await expect
       .poll(() => getKey(client, key).catch((error: unknown) => error), { timeout: 20_000 })
       .toMatchObject({ code: 'CERTIFICATE_KEY_MISMATCH' });
-    ca.issue('alice', { name: 'alice' });
+    await ca.issue('alice', { name: 'alice' });
     await until('a read is answered', () =>
       getKey(client, key).then(
         () => true,
