@@ -13,7 +13,7 @@ const { remote } = defineProps<{ remote: RemoteConnection }>();
 const locks = useLocks();
 const until = computed(() => locks.unlockedUntil(remote));
 const unlockHint = computed(() =>
-  t(`guards.unlockHint.${unlockedAccess(remote.access) === 'confirm' ? 'confirm' : 'read-write'}`),
+  t(unlockedAccess(remote.access) === 'confirm' ? 'guards.unlockAsks' : 'guards.unlockWrites'),
 );
 
 const now = ref(engineNow());

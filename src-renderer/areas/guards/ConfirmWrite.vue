@@ -27,7 +27,11 @@ const deletes = DELETING.includes(action);
 const destroys = deletes || action === 'compact' || keys.some(({ after }) => after === null);
 const counted =
   count !== null && keys.length === 0
-    ? t(`guards.confirm.${action === 'revokeLeases' ? 'leases' : 'count'}`, { n: formatNumber(count) }, count)
+    ? t(
+        action === 'revokeLeases' ? 'guards.confirm.leases' : 'guards.confirm.count',
+        { n: formatNumber(count) },
+        count,
+      )
     : null;
 
 /** Before the diff's editor, which has its own use for these keys. */
@@ -73,7 +77,9 @@ onScopeDispose(() => window.removeEventListener('keydown', onKeydown, true));
         @click="emit('answer', true)"
       >
         {{
-          t(`guards.confirm.${deletes ? 'submitDelete' : 'submit'}`, { name: shortened(question.name, 28) })
+          t(deletes ? 'guards.confirm.submitDelete' : 'guards.confirm.submit', {
+            name: shortened(question.name, 28),
+          })
         }}
       </UiButton>
     </template>

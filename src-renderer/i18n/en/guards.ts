@@ -10,10 +10,8 @@ export default {
   namespaceHint: 'Keys are shown without the prefix {prefix}, and no others can be reached.',
   unlock: 'Unlock for {minutes} minutes',
   unlockOther: 'Unlock {name} for {minutes} minutes',
-  unlockHint: {
-    confirm: 'Allows writes. Each one asks first.',
-    'read-write': 'Writes do not ask first.',
-  },
+  unlockAsks: 'Allows writes. Each one asks first.',
+  unlockWrites: 'Writes do not ask first.',
   unlocked: 'Unlocked for {time}',
   lock: 'Lock now',
   refusal: {

@@ -20,7 +20,11 @@ const emit = defineEmits<{ leave: []; takeBack: [] }>();
 <template>
   <p v-if="sent && held" class="mr-auto text-xs text-candidate" role="status">{{ t('ui.held') }}</p>
   <!-- Most answers come at once, and a sentence that flashes up would only alarm. Below a question, nothing was sent yet. -->
-  <p v-else-if="sent" class="mr-auto in-aria-hidden:invisible animate-[fade-in_120ms_400ms_both] text-xs text-ink-muted" role="status">
+  <p
+    v-else-if="sent"
+    class="mr-auto in-aria-hidden:invisible animate-[fade-in_120ms_400ms_both] text-xs text-ink-muted"
+    role="status"
+  >
     {{ t('ui.sent') }}
   </p>
   <UiButton v-if="sent && held" @click="emit('takeBack')">{{ t('ui.cancel') }}</UiButton>

@@ -93,7 +93,7 @@ describe.each(etcdFolders())('a client certificate for etcd $version', ({ folder
 
   it('that is renewed for another user signs in as that user', async () => {
     const { secure } = await start('--client-cert-auth=true', `--trusted-ca-file=${ca.file}`);
-    const tls = { ...systemTls, ca: ca.file, ...await ca.issue('client', { name: 'nobody' }) };
+    const tls = { ...systemTls, ca: ca.file, ...(await ca.issue('client', { name: 'nobody' })) };
     const { client } = store.add(remoteOf([secure], { tls }));
     await expect(getKey(client, key)).rejects.toMatchObject({ code: 'CERTIFICATE_USER_UNKNOWN' });
     await ca.issue('client', { name: 'alice' });
