@@ -7,6 +7,7 @@ import { viewNodes } from '../../src-renderer/members/nodes';
 import { viewRemoteMembers } from '../../src-renderer/members/remote-members';
 import { faultText } from '../../src-renderer/words/faults';
 import { headlineWords } from '../../src-renderer/words/headline';
+import { membersUpText } from '../../src-renderer/words/members-up';
 import { storyOf } from './story';
 import { tableLines } from './table';
 
@@ -28,7 +29,7 @@ export function statusText(name: string, cluster: Cluster | null, report: Member
   const entries = views.flatMap((view) => (view.row ? { view, row: view.row } : []));
   const [headline = '', ...story] = cluster
     ? [...storyOf({ cluster, report }), ...cluster.faults.map(({ fault }) => faultText(fault))]
-    : [headlineWords(report.health.headline).text];
+    : [headlineWords(report.health.headline).text, ...(report.list ? [membersUpText(report.health)] : [])];
   const table = tableLines(
     COLUMNS.map((column) => t(`members.column.${column}`)),
     entries.map((entry) => COLUMNS.map((column) => cellText(cellOf(column, entry)))),

@@ -1,10 +1,11 @@
-import type { MembersState } from '@shared/contract/members';
+import { keepsStatus, type MembersState } from '@shared/contract/members';
 import type { Disposable } from '../base/lifecycle';
-import { type Live, LiveValue } from '../base/live';
+import { type Live, LiveValue, waitAtMost } from '../base/live';
 import type { Log } from '../base/log';
 import { RefCounted } from '../base/ref-counted';
 import type { Credentials } from '../etcd/client/credentials';
 import { MemberObserver, UNOBSERVED } from '../members/observer';
+import type { MemberSampler, RemoteMembersSource } from '../members/source';
 
 export interface ObservedMembersOptions {
   readonly endpoints: readonly string[];
@@ -18,9 +19,11 @@ export interface ObservedMembersOptions {
  * Milliseconds.
  */
 const LINGER_MS = 5000;
+/** How long `current` waits for a member that hangs, once another has answered. Milliseconds. */
+const HUNG_MS = 2000;
 
 /** The members of a remote cluster. They are polled only while somebody listens. */
-export class ObservedMembers implements Disposable {
+export class ObservedMembers implements RemoteMembersSource, Disposable {
   /** The members as last seen; they are polled while this has listeners. */
   readonly state: Live<MembersState>;
   #options: ObservedMembersOptions;
@@ -47,7 +50,51 @@ export class ObservedMembers implements Disposable {
   }
 
   async refresh(): Promise<void> {
-    await this.#observer.value?.refresh();
+    await this.#observer.value?.refreshWithList();
+  }
+
+  get credentials(): Credentials {
+    return this.#options.credentials;
+  }
+
+  async current(): Promise<MembersState> {
+    const held = this.#observer.hold();
+    try {
+      const { state } = held.value;
+      const asked = held.value.refreshWithList();
+      await waitAtMost(asked, HUNG_MS);
+      if (state.value.list === null) await asked;
+      return state.value;
+    } finally {
+      void held.dispose();
+    }
+  }
+
+  /** While the members are polled anyway, it asks nothing. */
+  sampler(): MemberSampler {
+    let own: { readonly observer: MemberObserver; readonly options: ObservedMembersOptions } | null = null;
+    let source: MemberObserver | null = null;
+    const dispose = () => {
+      own?.observer.dispose();
+      own = null;
+    };
+    const ask = async () => {
+      source = this.#observer.value;
+      if (source || own?.options !== this.#options) dispose();
+      if (source) return;
+      own ??= { observer: observerOf(this.#options, { isManual: true }), options: this.#options };
+      source = own.observer;
+      await source.refreshWithList();
+      // gRPC would go on dialling a dead endpoint until the next turn.
+      if (source.state.value.rows.some((row) => row.failure && !keepsStatus(row))) dispose();
+    };
+    return {
+      get state() {
+        return source?.state.value ?? UNOBSERVED;
+      },
+      ask,
+      dispose,
+    };
   }
 
   dispose(): void {
@@ -55,12 +102,19 @@ export class ObservedMembers implements Disposable {
   }
 
   #observe(): MemberObserver {
-    const { endpoints, credentials, intervalMs, log } = this.#options;
-    const observer = new MemberObserver({ intervalMs, log, credentials });
-    observer.state.onChange(() => (this.#state.value = observer.state.value));
-    observer.setEndpoints(
-      endpoints.map((url) => ({ url, name: url.replace(/^https?:\/\//, ''), running: true })),
-    );
+    const observer = observerOf(this.#options, { isManual: false });
+    const publish = () => (this.#state.value = observer.state.value);
+    observer.state.onChange(publish);
+    publish();
     return observer;
   }
+}
+
+function observerOf(
+  { endpoints, ...options }: ObservedMembersOptions,
+  { isManual }: { readonly isManual: boolean },
+): MemberObserver {
+  const observer = new MemberObserver({ ...options, isManual });
+  observer.setEndpoints(endpoints.map((url) => ({ url, name: url.replace(/^https?:\/\//, ''), running: true })));
+  return observer;
 }

@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/etcdctl/recorder';
-import type { ClustersState } from '@shared/contract/local';
 import type { HeldWrites } from '@shared/contract/members';
+import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
 import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
@@ -19,16 +19,18 @@ import {
   hashOf,
   presentRevision,
 } from './alarm-steps';
+import { tryAddresses } from './addresses';
+import { RemoteMembership } from './changes/remote-membership';
 import { LiveHealth, type Narration } from './live-health';
+import { ConnectionsOverview, type OverviewSources } from './overview';
 import type { MembersSource } from './source';
 
-interface Needs {
+interface Needs extends OverviewSources {
   readonly connections: {
     readonly held: Live<HeldWrites>;
     members(connection: ConnectionRef): MembersSource;
     client(connection: ConnectionRef): EtcdClient;
   };
-  readonly clusters: { readonly state: Live<ClustersState> };
   readonly timelines: { of(connection: ConnectionRef): Narration };
   readonly commands: Recorder;
 }
@@ -38,14 +40,35 @@ const refreshCommand: EtcdctlCommand = { words: ['endpoint', 'status'], flags: [
 
 /** Registers the area of the members' status. */
 export function membersArea(
-  { connections, clusters, timelines, commands }: Needs,
+  { connections, remotes, clusters, timelines, commands, log }: Needs,
   os: Implementer['members'],
 ) {
   const sourcesOf = (cluster: string) => ({
     cluster: derived(clusters.state, (all) => all.clusters.find(({ id }) => id === cluster)),
     timeline: timelines.of({ kind: 'local', cluster }),
   });
+  const remoteOf = (connection: ConnectionRef) => {
+    if (connection.kind === 'remote') return remotes.members(connection.id);
+    throw new Failure('NOT_FOUND', { what: 'connection', name: connection.cluster });
+  };
+  const membershipOf = ({ connection, clusterId }: { connection: ConnectionRef; clusterId?: string | undefined }) =>
+    new RemoteMembership({
+      source: remoteOf(connection),
+      clusterId,
+      recorded: (command, run) => recorded(commands, { connection, area: 'members', command }, run),
+    });
   const router = {
+    overview: os.overview.handler(({ signal }) => {
+      const overview = new ConnectionsOverview({ connections, remotes, clusters, log });
+      return serveLive(overview.state, signal, overview);
+    }),
+    tryAddresses: os.tryAddresses.handler(({ input }) => tryAddresses(remoteOf(input.connection))),
+    add: os.add.handler(({ input }) => membershipOf(input).add(input.name, input.peerUrls)),
+    startFlags: os.startFlags.handler(({ input }) => membershipOf(input).startFlags(input.memberId, input.name)),
+    promote: os.promote.handler(({ input }) => membershipOf(input).promote(input.memberId)),
+    remove: os.remove.handler(({ input }) => membershipOf(input).remove(input.memberId)),
+    update: os.update.handler(({ input }) => membershipOf(input).update(input.memberId, input.peerUrls)),
+    moveLeader: os.moveLeader.handler(({ input }) => membershipOf(input).moveLeader(input.memberId)),
     held: os.held.handler(({ signal }) => serveLive(connections.held, signal)),
     compact: os.compact.handler(async ({ input: { connection, clusterId }, signal }) => {
       const client = connections.client(connection);

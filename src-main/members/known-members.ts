@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MembersState } from '@shared/contract/members';
+import { listedName } from '@shared/health/members';
 import { errorText, Failure } from '../base/failure';
 import type { Log } from '../base/log';
 import type { EtcdChannel } from '../etcd/client/channel';
@@ -19,6 +20,7 @@ export class KnownMembers {
   #isProxied = false;
   #notBefore = -Infinity;
   #failing = false;
+  #learning: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly clock: Clock,
@@ -49,7 +51,17 @@ export class KnownMembers {
 
   forgetList(): void {
     this.#list = null;
+    this.expire();
+  }
+
+  /** Lets the next `learn` ask. */
+  expire(): void {
     this.#notBefore = -Infinity;
+  }
+
+  /** Resolves when the latest call for the list has ended. */
+  async learnt(): Promise<void> {
+    await this.#learning;
   }
 
   /**
@@ -62,6 +74,12 @@ export class KnownMembers {
   ): Promise<readonly NamedMember[] | null> {
     if (this.clock() < this.#notBefore) return null;
     this.#notBefore = this.clock() + AGAIN_MS;
+    const asked = this.#ask(channel, answered);
+    this.#learning = asked;
+    return asked;
+  }
+
+  async #ask(channel: EtcdChannel, answered: readonly string[]): Promise<readonly NamedMember[] | null> {
     try {
       const listed = await memberList(channel);
       const members = listed.filter((member) => !isProxy(member));
@@ -87,12 +105,10 @@ export class KnownMembers {
     }
   }
 
-  /** etcd lets members share a name, such as `default`. The start of their IDs then tells them apart, except for a local node. */
+  /** A local node keeps its name, even if another member has it, too. */
   #nameAmong(members: readonly NamedMember[], member: NamedMember): string {
-    const isShared = members.some(({ ID, name }) => name === member.name && ID !== member.ID);
-    return isShared && this.nodeOf(member) === null
-      ? `${member.name} (${hexId(member.ID).slice(0, 6)})`
-      : member.name;
+    const { name, ID } = member;
+    return this.nodeOf(member) === null ? listedName({ name, memberId: hexId(ID) }, members) : name;
   }
 
   #keep(members: readonly NamedMember[]): void {
@@ -101,6 +117,8 @@ export class KnownMembers {
       memberId: hexId(member.ID),
       name: member.name,
       isLearner: member.isLearner,
+      peerUrls: [...member.peerUrls],
+      clientUrls: [...member.clientUrls],
       node: this.nodeOf(member),
     }));
     if (!isDeepStrictEqual(list, this.#list)) this.#list = list;

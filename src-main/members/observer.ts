@@ -33,6 +33,8 @@ export interface MemberObserverOptions {
   readonly listed?: (members: readonly NamedMember[], by: MemberStatus) => void;
   /** The name of the local node that runs a member; null when none does. */
   readonly nodeOf?: (member: NamedMember) => string | null;
+  /** Whether the members are asked only by `refresh`. */
+  readonly isManual?: boolean;
   /** For tests. */
   readonly clock?: Clock;
 }
@@ -81,7 +83,7 @@ export class MemberObserver implements Disposable {
     this.#clock = options.clock ?? (() => performance.now());
     this.#leaderless = new FastPollWindow(this.#clock, false);
     this.#silentMembers = new SilentMembers(this.#clock, EXPECT_MS, () => this.#publish());
-    this.#splitBrain = options.credentials && new SplitBrain(options.credentials, this.#clock);
+    this.#splitBrain = options.credentials && !options.isLocal ? new SplitBrain(options.credentials, this.#clock) : undefined;
     this.#known = new KnownMembers(this.#clock, () => this.#publish(), options.log, options.nodeOf);
     this.#divisions = this.lineage.clusters.onChange(() => this.#publish());
   }
@@ -131,6 +133,13 @@ export class MemberObserver implements Disposable {
     await Promise.all(asked.map(({ url }) => this.#probes.get(url)?.ask() ?? Promise.resolve()));
   }
 
+  /** Asks all endpoints now, and one of them for the member list. */
+  async refreshWithList(): Promise<void> {
+    this.#known.expire();
+    await this.refresh();
+    await this.#known.learnt();
+  }
+
   /** Call this when something is about to change that the members do not know yet: polls all of them fast for 4 s. */
   expectChange(): void {
     this.#expectUntil = this.#clock() + EXPECT_MS;
@@ -153,6 +162,7 @@ export class MemberObserver implements Disposable {
       clock: this.#clock,
       channelOptions: { ...this.#options.credentials, lineage: this.lineage },
       isLocal: this.#options.isLocal ?? false,
+      isManual: this.#options.isManual,
       endpoints: () => this.#endpoints.length,
       refreshMs: this.#options.intervalMs,
       hurriedMs: () => this.#hurriedMs(),
@@ -245,7 +255,10 @@ export class MemberObserver implements Disposable {
     const leader = isDeepStrictEqual(newLeader, value.leader) ? value.leader : newLeader;
     this.#watchLeader(rows, leader);
     // Members that ask for a user do not list each other any more, and may be those of a restored cluster.
-    const list = clusters === null && !rows.some(keepsStatus) ? this.#known.list : null;
+    // A user who may not see the status may still list the members.
+    const hidesList = (row: MemberRow) =>
+      keepsStatus(row) && (this.#options.isLocal === true || row.failure?.code !== 'PERMISSION_DENIED');
+    const list = clusters === null && !rows.some(hidesList) ? this.#known.list : null;
     const isSame = leader === value.leader && clusters === value.clusters && list === value.list;
     if (isSame && isProxied === value.isProxied && sameItems(rows, value.rows)) return;
     this.#state.value = { rows, leader, clusters, list, isProxied };

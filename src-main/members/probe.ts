@@ -29,6 +29,8 @@ export interface ProbeOwner {
   readonly channelOptions: EtcdChannelOptions;
   /** Whether the endpoint is a node of this machine, which plain HTTP reaches directly. */
   readonly isLocal: boolean;
+  /** Whether to ask only when told to. */
+  readonly isManual?: boolean | undefined;
   /** How many endpoints it polls. */
   endpoints(): number;
   refreshMs(): number;
@@ -111,7 +113,7 @@ export class MemberProbe implements Disposable {
   /** Decides again when to ask next. */
   schedule(): void {
     clearTimeout(this.#timer);
-    if (!this.#channel || this.#asking) return;
+    if (!this.#channel || this.#asking || this.owner.isManual) return;
     const fastMs = this.#trouble.isRecent ? FAST_MS : this.owner.hurriedMs();
     const now = this.owner.clock();
     const shares = this.owner.isLocal ? 1 : Math.max(1, this.owner.endpoints() / FAST_ENDPOINTS);
@@ -157,7 +159,7 @@ export class MemberProbe implements Disposable {
   #lost(losses: Backoff): void {
     const wait = losses.next();
     this.#restsUntil = this.owner.clock() + wait;
-    if (wait === 0) void this.ask();
+    if (wait === 0 && !this.owner.isManual) void this.ask();
     else this.schedule();
   }
 
@@ -210,7 +212,7 @@ export class MemberProbe implements Disposable {
     if (id instanceof Failure) return { alarm, hasLeader: id.code === 'NO_LEADER' ? false : null };
     this.#memberId = hexId(id);
     this.owner.identified(channel);
-    return { alarm, hasLeader: id === 0n ? null : true };
+    return id === 0n ? { alarm, hasLeader: null } : { alarm, hasLeader: true, memberId: this.#memberId };
   }
 
   /** On a narrow link, a status waits behind the connection's other calls. So it is asked again while their data moves. */

@@ -1,4 +1,5 @@
 import { type Alarm, alarmIn, type MembersState, NO_MEMBER, raisedAlarms } from '@shared/contract/members';
+import { currentStatuses } from '@shared/health/glance';
 import { formatList } from '../i18n/list';
 import { t } from '../i18n/text';
 import { compareTexts, shortened } from '../words/format';
@@ -11,11 +12,8 @@ export interface NamedAlarm {
 
 /** The alarms that answering members report, each once and by name. None while the endpoints lead to different clusters. */
 export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
-  if (!state || state.clusters) return [];
-  const statuses = state.rows.flatMap(({ status, failure, isUnlisted }) =>
-    status && !failure && !isUnlisted ? status : [],
-  );
-  return raisedAlarms(statuses)
+  if (!state) return [];
+  return raisedAlarms(currentStatuses(state))
     .map((alarm) => ({ alarm, name: nameOf(alarm, state) }))
     .sort((one, other) => compareTexts(one.name, other.name));
 }
@@ -23,6 +21,11 @@ export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
 /** The alarms that members report while they hide their status, each kind once. */
 export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind'][] {
   return [...new Set(state?.rows.flatMap(({ hidden }) => hidden?.alarm ?? []))];
+}
+
+/** etcd's names of these alarms; empty for none. */
+export function alarmsText(kinds: readonly Alarm['kind'][]): string {
+  return formatList(kinds.map((kind) => kind.toUpperCase()));
 }
 
 /** An alarm outlives its member: it stays after a removal, and comes back with a snapshot. */

@@ -14,6 +14,8 @@ export interface MemberView extends Pick<
   readonly node: ClusterNode | null;
   readonly row: MemberRow | null;
   readonly behind: bigint | null;
+  /** Set for a remote member that is not asked, and that the others name as their leader. */
+  readonly isNamedLeader?: boolean;
 }
 
 export interface NodeView extends MemberView {
@@ -37,6 +39,11 @@ export function viewNodes({ nodes }: Cluster, report: MembersReport | null): rea
       isCutOff: health?.isCutOff ?? false,
     };
   });
+}
+
+/** Whether a member is known only from the member list. */
+export function isUnasked({ role }: Pick<MemberView, 'role'>): boolean {
+  return role === 'unknown' || role === 'unstarted';
 }
 
 /** The member that leads, if it is one of these. */

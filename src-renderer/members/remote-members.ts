@@ -1,17 +1,29 @@
-import type { MemberRow, MembersReport } from '@shared/contract/members';
-import type { MemberView } from './nodes';
+import type { ListedMember, MemberRow, MembersReport } from '@shared/contract/members';
+import { isUnasked, type MemberView } from './nodes';
 
 /** A member of a remote cluster, with all endpoints of the connection that lead to it. */
 export interface RemoteMember extends MemberView {
   readonly node: null;
+  /** That of a member that is not asked has only its name, and the client URL that it advertises. */
   readonly row: MemberRow;
   readonly endpoints: readonly string[];
+  /** Its entry in the member list; null when it has none. */
+  readonly listed: ListedMember | null;
 }
 
 export function viewRemoteMembers(report: MembersReport | null): readonly RemoteMember[] {
-  return (report?.health.members ?? []).flatMap((member) => {
-    const row = report?.rows.find(({ endpoint }) => endpoint === member.endpoint);
-    return row ? { ...member, node: null, row, behind: member.behind ? BigInt(member.behind) : null } : [];
+  if (!report) return [];
+  return report.health.members.map((member) => {
+    const { id, name, endpoint, behind } = member;
+    const row = isUnasked(member) ? undefined : report.rows.find((each) => each.endpoint === endpoint);
+    return {
+      ...member,
+      node: null,
+      row: row ?? { endpoint, name, status: null, failure: null, roundTripMs: null, at: null },
+      behind: behind ? BigInt(behind) : null,
+      listed: report.list?.find(({ memberId }) => memberId === id) ?? null,
+      isNamedLeader: isUnasked(member) && id === report.health.leader?.memberId,
+    };
   });
 }
 

@@ -1,6 +1,7 @@
 import {
   CirclePower,
   CircleCheck,
+  CircleDashed,
   CircleDot,
   CircleQuestionMark,
   Crown,
@@ -82,6 +83,18 @@ const looks: Readonly<Record<NodeRole, RoleLook>> = {
     text: 'text-warn',
     border: 'border-warn',
     disc: 'bg-warn/14 text-warn',
+  },
+  unknown: {
+    icon: CircleQuestionMark,
+    text: 'text-ink-muted',
+    border: 'border-stroke border-dashed',
+    disc: 'bg-hover text-ink-muted',
+  },
+  unstarted: {
+    icon: CircleDashed,
+    text: 'text-ink-muted',
+    border: 'border-stroke border-dashed',
+    disc: 'bg-hover text-ink-muted',
   },
   down: { icon: CirclePower, text: 'text-down', border: 'border-down', disc: 'bg-down/12 text-down' },
 };

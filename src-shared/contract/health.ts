@@ -10,11 +10,12 @@ export type Leader = v.InferOutput<typeof leader>;
  * A member's role, by its process and its own answers. `asking`: no answer is known yet. `untold`: it answers, but hides its status
  * from this user. `starting`: its process has not answered yet. `silent`: it should answer and does not. `cutoff`: it believes that
  * it leads, in a term that has ended. `candidate`: it knows no leader. `proxy`: etcd's gRPC proxy, which passes each call to any
- * member. `unlisted`: the cluster does not list the member that last answered there.
+ * member. `unlisted`: the cluster does not list the member that last answered there. `unknown`: it is listed, and no endpoint is
+ * known to lead to it. `unstarted`: it was added, and has never run.
  */
 const nodeRole = v.picklist([
   ...(['leader', 'follower', 'candidate', 'learner', 'cutoff', 'untold', 'proxy'] as const),
-  ...(['asking', 'starting', 'silent', 'paused', 'down', 'unlisted'] as const),
+  ...(['asking', 'starting', 'silent', 'paused', 'down', 'unlisted', 'unknown', 'unstarted'] as const),
 ]);
 export type NodeRole = v.InferOutput<typeof nodeRole>;
 
@@ -23,12 +24,15 @@ export function serves(role: NodeRole): boolean {
   return role === 'leader' || role === 'follower' || role === 'learner';
 }
 
-/** A local node, or a remote member with all endpoints that lead to it. An endpoint that never answered stands for itself. */
+/**
+ * A local node, or a remote member with all endpoints that lead to it, which may be none. An endpoint that never answered stands for
+ * itself, unless a member advertises it.
+ */
 const memberHealth = v.object({
-  /** Unique in its cluster, and stable while the member exists. */
+  /** Unique in its cluster, and stable while the member exists: a local node's name, or a remote member's ID if that is known. */
   id: v.string(),
   name: v.string(),
-  /** The endpoint whose row speaks for it. */
+  /** The endpoint whose row speaks for it. Without one, the first client URL that it advertises, or ''. */
   endpoint: v.string(),
   endpoints: v.array(v.string()),
   role: nodeRole,
@@ -145,16 +149,16 @@ export const health = v.object({
   /** How many endpoints answer. Several can lead to one member. */
   answering: count,
   members: v.array(memberHealth),
-  /** How many of the `total` members that are asked are up. */
+  /** How many of the `total` local nodes, or remote members, are known to be up. */
   up: count,
   total: count,
-  /** Voters that are not asked, because they are no local node, or have no endpoint in the connection. */
+  /** Members that are not asked: the voters that are no local node, or all that have no endpoint in the connection. */
   unasked: count,
   /** Members that answer, but get nothing from the leader. */
   stalled: count,
   /** Local nodes that cut links keep from the leader. After a one-way cut, they still name it. */
   stranded: count,
-  /** Whether all members that are asked are up and follow a leader, as far as they show it. */
+  /** Whether all members are asked, are up, and follow a leader, as far as they show it. */
   isWhole: v.boolean(),
 });
 export type Health = v.InferOutput<typeof health>;

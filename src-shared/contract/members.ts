@@ -1,14 +1,12 @@
 import * as v from 'valibot';
 import { compareMinors } from '../etcd/versions';
 import { decimal } from './base/numbers';
-import { live, procedure } from './base/procedures';
+import { live, procedure, writing } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { clusterId } from './base/read-from';
 import { failureValue } from './base/failures';
 import { health, leader } from './health';
-
-/** A 64-bit ID as etcd prints it: lower-case hex without leading zeros. */
-const hexId = v.pipe(v.string(), v.regex(/^[0-9a-f]+$/));
+import { hexId, membership } from './membership';
 
 /**
  * The status that one member reports (`Maintenance.Status`, asked of that member only). null means "this server is
@@ -66,6 +64,8 @@ export const memberRow = v.object({
       alarm: v.optional(alarmKind),
       /** Whether it knows a leader; null when it does not tell. */
       hasLeader: v.nullable(v.boolean()),
+      /** Its ID, if it has told it. */
+      memberId: v.optional(hexId),
     }),
   ),
   /** Set when the member list lacks the member of `status`, if that is silent or a learner. Such a learner goes on naming its last leader. */
@@ -141,6 +141,9 @@ const listedMember = v.object({
   /** Empty until the member first starts. Several members can have the same name. */
   name: v.string(),
   isLearner: v.boolean(),
+  peerUrls: v.array(v.string()),
+  /** As it advertises them; none until it first starts. */
+  clientUrls: v.array(v.string()),
   /** The name of the local node that runs it; null when it runs elsewhere. */
   node: v.nullable(v.string()),
 });
@@ -177,6 +180,25 @@ export function outsideOf(state: MembersState | null): readonly ListedMember[] {
   return state?.list?.filter(({ node }) => node === null) ?? [];
 }
 
+/** The few facts of a cluster that a list shows. */
+const glance = v.object({
+  ...v.pick(health, ['up', 'total', 'unasked', 'isWhole', 'isLeaderHidden', 'outage', 'answering']).entries,
+  /** The leader's name. */
+  leader: v.nullable(v.string()),
+  /** Whether the endpoints lead to different clusters. */
+  isDivided: v.boolean(),
+  /** Sorted. There are several during a rolling upgrade. */
+  versions: v.array(v.string()),
+  /** The largest database of a member that answers. Bytes. */
+  dbSize: v.nullable(v.number()),
+  alarms: v.array(alarmKind),
+});
+export type Glance = v.InferOutput<typeof glance>;
+
+/** `glance` is null when the connection cannot be used at all, as with a missing certificate. */
+const overview = v.array(v.object({ connection: connectionRef, glance: v.nullable(glance) }));
+export type Overview = v.InferOutput<typeof overview>;
+
 /** A write that was not sent yet, because its cluster has no leader. */
 const heldWrite = v.object({
   id: v.string(),
@@ -196,24 +218,30 @@ export const members = {
    * Discards the history of all keys up to the present revision, which it returns. Keeps the current values. Waits until
    * the space is free for reuse.
    */
-  compact: procedure.input(v.object(ofAlarm)).output(v.object({ revision: decimal })),
+  compact: writing(v.object(ofAlarm), ({ connection }) => ({ action: 'compact', to: connection })).output(v.object({ revision: decimal })),
   /**
    * Gives the free space of one member's database back to its disk; the member does not answer meanwhile. NOT_FOUND
    * when the connection has no such endpoint.
    */
-  defragment: procedure.input(v.object({ ...ofAlarm, endpoint: v.string() })).output(v.void()),
+  defragment: writing(v.object({ ...ofAlarm, endpoint: v.string() }), ({ connection, endpoint }) => ({ action: 'defragment', to: connection, subject: endpoint })).output(v.void()),
   /** The hash of all keys that one member stores, with their history. NOT_FOUND as for `defragment`. */
   hash: procedure
     .input(v.object({ ...ofAlarm, endpoint: v.string() }))
     .output(v.object({ hash: v.number() })),
   /** Ends an alarm. */
-  disarm: procedure.input(v.object({ ...ofAlarm, alarm })).output(v.void()),
+  disarm: writing(v.object({ ...ofAlarm, alarm }), ({ connection }) => ({ action: 'disarm', to: connection })).output(v.void()),
   /** Cancels those writes if they still wait: each fails with NOT_SENT. */
   cancelHeld: procedure
     .input(v.object({ connection: connectionRef, ids: v.array(v.string()) }))
     .output(v.void()),
   watch: live(v.object({ connection: connectionRef }), membersReport),
-  /** Asks every member now. */
+  /**
+   * All connections at a glance. While the stream lasts, each remote cluster is asked every 10 s, and one that does not answer
+   * every 30 s. A connection is missing until it has been asked.
+   */
+  overview: live(v.object({}), overview),
+  ...membership,
+  /** Asks every member now. A remote cluster is asked for its member list, too. */
   refresh: procedure.input(v.object({ connection: connectionRef })).output(v.void()),
 };
 

@@ -12,7 +12,7 @@ import { withoutRemoved } from '../contract/nodes';
 import { quorumOf } from '../etcd/quorum';
 import type { LeaderTrail } from './leader-trail';
 import { localVerdict, type Past } from './local';
-import { localMembers, type Member, remoteMembers } from './members';
+import { localMembers, type Member, remoteMembers, unaskedMembers } from './members';
 import { isLeader, quorumAmong, unaskedVoters } from './quorum';
 
 /** What is known besides the members' latest answers. A caller that asks only once can leave all of it out. */
@@ -26,6 +26,8 @@ export interface Known extends Past {
 export function healthOf(told: MembersState, { cluster = null, trail = [], ...past }: Known = {}): Health {
   const nodes = cluster ? localMembers(cluster, told, trail) : [];
   const members = cluster ? nodes : remoteMembers(told, trail);
+  const others = cluster ? [] : unaskedMembers(told, members);
+  const unasked = cluster ? unaskedVoters(told, true) : others.filter(({ role }) => role === 'unknown').length;
   const named = told.leader;
   const role = named && nodes.find((node) => isLeader(node, named))?.role;
   const leader = role === 'down' || role === 'paused' ? null : named;
@@ -57,13 +59,13 @@ export function healthOf(told: MembersState, { cluster = null, trail = [], ...pa
     lostQuorum: lostQuorum(state, quorum, up),
     outage,
     answering,
-    members: members.map(withoutSources),
+    members: [...members, ...others].map(withoutSources),
     up: up.length,
     total,
-    unasked: unaskedVoters(state, cluster !== null),
+    unasked,
     stalled,
     stranded,
-    isWhole: up.length === total && isLed && stalled + stranded === 0,
+    isWhole: up.length === total && isLed && stalled + stranded + unasked === 0,
   };
 }
 
@@ -123,11 +125,11 @@ function lostQuorum(state: MembersState, quorum: Quorum, [first]: readonly Membe
   return isLost ? { code: 'NO_LEADER', data: { endpoint: first.endpoint } } : null;
 }
 
-/** The endpoints show how many members to expect, but one that never answered may be left from a removed member. */
+/** The list tells, unless it lacks a member that answers. Without a list, the endpoints show how many members to expect. */
 function remoteTotal(members: readonly Member[], { list }: MembersState): number {
   const asked = members.filter(({ role }) => role !== 'unlisted');
   const seen = asked.filter(({ row }) => row?.status).length;
-  return Math.max(seen, Math.min(asked.length, list?.length ?? Infinity));
+  return Math.max(seen, list?.length ?? asked.length);
 }
 
 function withoutSources(member: Member): Health['members'][number] {

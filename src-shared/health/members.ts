@@ -3,6 +3,7 @@ import { worstTrouble } from '../contract/links';
 import type { Cluster } from '../contract/local';
 import {
   keepsStatus,
+  type ListedMember,
   type MemberRow,
   type MembersState,
   type MemberStatus,
@@ -52,17 +53,18 @@ export function localMembers(cluster: Cluster, state: MembersState, trail: Leade
 
 /** Groups the endpoints of a connection into members, in order. */
 export function remoteMembers(state: MembersState, trail: LeaderTrail): Member[] {
-  const { rows, leader } = state;
-  const idOf = ({ status, endpoint }: MemberRow) => status?.memberId ?? endpoint;
+  const { rows, leader, list } = state;
+  const idOf = (row: MemberRow) => memberIdOf(row, state) ?? row.endpoint;
   return rows.flatMap((first) => {
     const group = rows.filter((each) => idOf(each) === idOf(first));
     if (first !== group[0]) return [];
     const row = group.find(({ failure }) => failure === null) ?? group.find(keepsStatus) ?? first;
     const role = remoteRole(row, state);
     const answers = row.failure === null && takesPart(role);
+    const listed = list?.find(({ memberId }) => memberId === idOf(row));
     return {
       id: idOf(row),
-      name: row.name === '' ? row.endpoint.replace(/^https?:\/\//, '') : row.name,
+      name: listed && !row.status ? listedName(listed, list ?? []) : row.name || hostOf(row.endpoint),
       endpoint: row.endpoint,
       endpoints: group.map(({ endpoint }) => endpoint),
       role,
@@ -70,12 +72,51 @@ export function remoteMembers(state: MembersState, trail: LeaderTrail): Member[]
       // A silent member may have gone on where only we cannot reach it.
       behind: leader && answers ? lag(row, leadingRow(rows, leader), answers, trail) : null,
       isUp: isUp(row),
-      isVoter: !row.status?.isLearner && !row.isUnlisted,
+      isVoter: !(row.status ?? listed)?.isLearner && !row.isUnlisted,
       isCutOff: false,
       row,
       node: null,
     };
   });
+}
+
+/** The listed members of a remote cluster that are none of `asked`. */
+export function unaskedMembers({ list }: MembersState, asked: readonly Member[]): Member[] {
+  const unasked = list?.filter(({ memberId }) => !asked.some(({ id }) => id === memberId)) ?? [];
+  return unasked.map((member) => ({
+    id: member.memberId,
+    name: listedName(member, list ?? []),
+    endpoint: member.clientUrls[0] ?? '',
+    endpoints: [],
+    // A member gets its name when it first starts.
+    role: member.name === '' ? 'unstarted' : 'unknown',
+    term: null,
+    behind: null,
+    isUp: false,
+    isVoter: !member.isLearner,
+    isCutOff: false,
+    row: null,
+    node: null,
+  }));
+}
+
+/** etcd lets members share a name, such as `default`. The start of their IDs then tells them apart. One without a name goes by its ID. */
+export function listedName(
+  { name, memberId }: Pick<ListedMember, 'name' | 'memberId'>,
+  all: readonly Pick<ListedMember, 'name'>[],
+): string {
+  if (name === '') return memberId;
+  return all.filter((each) => each.name === name).length > 1 ? `${name} (${memberId.slice(0, 6)})` : name;
+}
+
+/** The member that answered at an endpoint, or else the only one that advertises it. */
+function memberIdOf({ status, hidden, endpoint }: MemberRow, { list }: MembersState): string | undefined {
+  const advertising = list?.filter(({ clientUrls }) => clientUrls.includes(endpoint)) ?? [];
+  return status?.memberId ?? hidden?.memberId ?? (advertising.length === 1 ? advertising[0]?.memberId : undefined);
+}
+
+function hostOf(endpoint: string): string {
+  return endpoint.replace(/^https?:\/\//, '');
 }
 
 /** Whether a node's process lives and is not paused. */

@@ -46,9 +46,9 @@ const changes = { needsLeader: true };
  * Adds a member that receives the log and does not vote yet; returns its ID. Through Raft. Throws MEMBERS_NOT_CONNECTED,
  * TOO_MANY_LEARNERS. Since etcd 3.4.
  */
-export async function addLearner(channel: EtcdChannel, peerUrl: string): Promise<bigint> {
+export async function addLearner(channel: EtcdChannel, peerUrls: readonly string[]): Promise<bigint> {
   const add = () =>
-    channel.unary(Cluster.method.memberAdd, { peerURLs: [peerUrl], isLearner: true }, changes);
+    channel.unary(Cluster.method.memberAdd, { peerURLs: [...peerUrls], isLearner: true }, changes);
   const { member } = await add().catch(async (error: unknown) => {
     if (!isIdSpent(error)) throw error;
     await pause(1000);
@@ -73,8 +73,8 @@ export async function promoteMember(channel: EtcdChannel, ID: bigint): Promise<v
 }
 
 /** Tells the members where to reach one of them. Through Raft. */
-export async function updateMember(channel: EtcdChannel, ID: bigint, peerUrl: string): Promise<void> {
-  await channel.unary(Cluster.method.memberUpdate, { ID, peerURLs: [peerUrl] }, changes);
+export async function updateMember(channel: EtcdChannel, ID: bigint, peerUrls: readonly string[]): Promise<void> {
+  await channel.unary(Cluster.method.memberUpdate, { ID, peerURLs: [...peerUrls] }, changes);
 }
 
 /** Removes a member, whose process then ends by itself. Through Raft. Throws MEMBERS_NOT_CONNECTED. */

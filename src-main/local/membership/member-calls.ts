@@ -5,6 +5,7 @@ import { Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { memberList, type NamedMember } from '../../etcd/calls/cluster';
 import { EtcdChannel } from '../../etcd/client/channel';
+import { AGAIN_MS, retrying } from '../../members/changes/retrying';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { isElsewhere, memberOf } from '../node/member-of';
@@ -14,11 +15,6 @@ import type { MembershipContext } from './context';
 
 type Called = Pick<MembershipContext, 'nodes' | 'observer' | 'links'>;
 
-/**
- * etcd changes who its members are only when they have been connected for 5 s, and while somebody leads, so that is waited for.
- * Milliseconds.
- */
-const CONNECTS_WITHIN_MS = 10_000;
 /** Followers hear of a new leader at once, and are asked again within this time. Milliseconds. */
 const FOLLOWS_WITHIN_MS = 3000;
 /** How a change fails while the members elect a leader. */
@@ -28,8 +24,6 @@ const ofElections: ReadonlySet<string> = new Set([
   'DEADLINE_EXCEEDED',
   'ENDPOINT_UNREACHABLE',
 ]);
-/** The pause before another try. Milliseconds. */
-export const AGAIN_MS = 250;
 
 /** Calls to the members of a local cluster: which one to ask, and when to try again. */
 export class MemberCalls {
@@ -51,21 +45,16 @@ export class MemberCalls {
       members: readonly NamedMember[],
     ) => Promise<void>,
   ): Promise<void> {
-    const until = performance.now() + CONNECTS_WITHIN_MS;
     let members: readonly NamedMember[] = [];
-    for (;;) {
-      try {
-        await this.ask(node, async (channel) => {
-          members = await memberList(channel);
-          await work(channel, memberOf(node, members), members);
-        });
-        return;
-      } catch (error) {
-        if (!isFailure(error) || !this.mayPass(error, node)) throw error;
-        if (performance.now() > until) throw this.#blamed(error, node, members);
-        await pause(AGAIN_MS);
-      }
-    }
+    const attempt = async (channel: EtcdChannel) => {
+      members = await memberList(channel);
+      await work(channel, memberOf(node, members), members);
+    };
+    await retrying(
+      () => this.ask(node, attempt),
+      (failure) => this.mayPass(failure, node),
+      (failure) => this.#blamed(failure, node, members),
+    );
   }
 
   /** Why the members are not connected although all nodes serve: the missing member is not one of our nodes. */

@@ -4,13 +4,16 @@ import { MAX_NODES } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { keepsStatus } from '@shared/contract/members';
 import { forgetsLearners } from '@shared/etcd/known-bugs';
-import { quorumOf } from '@shared/etcd/quorum';
+import { quorumWith } from '@shared/health/quorum-effect';
 import { errorText, Failure, isFailure, partsOf } from '../../base/failure';
 import { pause, waitAtMost } from '../../base/live';
-import type { NamedMember } from '../../etcd/calls/cluster';
-import { addLearner, memberList, moveLeader, promoteMember, removeMember } from '../../etcd/calls/cluster';
-import { hexId } from '../../etcd/ids';
+import { memberList, type NamedMember } from '../../etcd/calls/cluster';
 import type { EtcdChannel } from '../../etcd/client/channel';
+import { CatchingUp } from '../../members/changes/catching-up';
+import { Proposal } from '../../members/changes/proposal';
+import { AGAIN_MS } from '../../members/changes/retrying';
+import { saveCommit, saveIndex } from '../../members/changes/save-index';
+import { addStep, moveLeaderStep, promoteStep, removeStep, type Step, takeStep } from '../../members/changes/steps';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
@@ -19,15 +22,12 @@ import { isUnused } from '../data/missing-data';
 import { isElsewhere, memberOf, votingNodes } from '../node/member-of';
 import { clientUrl, nodeName, peerUrl } from '../process/plan';
 import { findPortsNear } from '../process/ports';
-import { CatchingUp } from './catching-up';
 import { retireCopies } from './data-faults';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { awayElsewhere, healthOf, portsElsewhere } from './elsewhere';
-import { AGAIN_MS, MemberCalls } from './member-calls';
+import { MemberCalls } from './member-calls';
 import type { MembershipContext } from './context';
 import { Moves } from './moves';
-import { Proposal } from './proposal';
-import { saveCommit, saveIndex } from './save-index';
 
 /** Milliseconds. */
 const PREPARES_WITHIN_MS = 1000;
@@ -100,7 +100,7 @@ export class Membership {
    */
   async join(node: LocalNode): Promise<void> {
     const url = peerUrl(node.record);
-    const proposal = new Proposal('JOIN_UNCONFIRMED', node.name);
+    const proposal = new Proposal((cause) => new Failure('JOIN_UNCONFIRMED', { node: node.name }, { cause }));
     const joined = this.#members.change(node, async (channel, member, members) => {
       const { rows } = this.#cluster.observer().state.value;
       await finishDowngrade(channel, rows, this.#cluster.did);
@@ -108,14 +108,9 @@ export class Membership {
       refuseDowngrade(rows);
       const others = members.filter((each) => each !== member);
       this.#refuseLearner(node, others, channel.endpoint);
-      if (member) await this.#removeMember(channel, member);
-      await proposal.attempt(addLearner(channel, url));
+      if (member) await this.#take(removeStep(member.ID), channel);
+      await proposal.attempt(this.#take(addStep(node.name, [url]), channel));
       retireCopies(this.#cluster.nodes);
-      this.#cluster.did({
-        words: ['member', 'add'],
-        flags: ['--learner', `--peer-urls=${url}`],
-        args: [node.name],
-      });
       // The cluster may be stopped and updated before the node has caught up.
       await saveIndex(channel, this.#cluster);
       await saveCommit(channel);
@@ -189,8 +184,7 @@ export class Membership {
     if (row && keepsStatus(row)) throw new Failure('MEMBERS_NEED_USER', { endpoint });
     if (!node.serves || target === undefined) throw new Failure('NO_LEADER', { endpoint });
     const serving = this.#cluster.nodes.filter(({ serves }) => serves);
-    await this.#members.ask(null, (channel) => moveLeader(channel, BigInt(`0x${target}`)));
-    this.#cluster.did({ words: ['move-leader'], args: [target] });
+    await this.#members.ask(null, (channel) => this.#take(moveLeaderStep(BigInt(`0x${target}`)), channel));
     // The next hand-over goes by the members' last answers: it is asked of the new leader, and its target must know that one.
     await this.#members.untilFollowing(serving, node);
   }
@@ -220,8 +214,7 @@ export class Membership {
         if (member?.isLearner && joins === 'voter') {
           if (!(await this.#catchingUp.isDone(node.process ?? node, channel, () => this.#statusNow(node))))
             throw new Failure('LEARNER_BEHIND', { endpoint: channel.endpoint });
-          await promoteMember(channel, member.ID);
-          this.#cluster.did({ words: ['member', 'promote'], args: [hexId(member.ID)] });
+          await this.#take(promoteStep(member.ID), channel);
           this.moves.tellAgain(node);
         }
         // An earlier try may have made the change and lost its answer.
@@ -345,13 +338,13 @@ export class Membership {
     )
       throw new Failure('ONLY_VOTER', { node: node.name });
     refuseDeletion(node, others);
-    const proposal = new Proposal('REMOVAL_UNCONFIRMED', node.name);
+    const proposal = new Proposal((cause) => new Failure('REMOVAL_UNCONFIRMED', { node: node.name }, { cause }));
     const left = this.#members.change(node, async (channel, member, members) => {
       if (member) {
         await this.#refuseNeeded(node, members);
         await check?.(members, channel.endpoint);
         await this.handOver(node);
-        await proposal.attempt(this.#removeMember(channel, member));
+        await proposal.attempt(this.#take(removeStep(member.ID), channel));
       } else if (wasRemoved) await check?.(members, channel.endpoint);
       retireCopies(this.#cluster.nodes);
       await saveCommit(channel);
@@ -360,9 +353,8 @@ export class Membership {
     if (node.lives) await this.#cluster.stop(node);
   }
 
-  async #removeMember(channel: EtcdChannel, { ID }: NamedMember): Promise<void> {
-    await removeMember(channel, ID);
-    this.#cluster.did({ words: ['member', 'remove'], args: [hexId(ID)] });
+  #take<T>(step: Step<T>, channel: EtcdChannel): Promise<T> {
+    return takeStep(step, channel, this.#cluster.did);
   }
 
   /** If the node leads, lets another voter lead. Without that, the members miss it only after a timeout. Throws as `lead`. */
@@ -385,9 +377,9 @@ export class Membership {
       this.#cluster.nodes.some((each) => each.isSound && memberOf(each, [member])),
     );
     up.push(...(await this.#elsewhere(left, 'up')));
-    const needed = quorumOf(left.length);
-    if (leaving?.isLearner !== true && up.length < needed)
-      throw new Failure('QUORUM_NEEDS_NODE', { node: node.name, left: up.length, needed });
+    const after = quorumWith(left.map((member) => (up.includes(member) ? 'up' : 'down')));
+    if (leaving?.isLearner !== true && after.kind === 'lost')
+      throw new Failure('QUORUM_NEEDS_NODE', { node: node.name, left: after.up, needed: after.needed });
   }
 
   /** The members that were added by hand and are known to have that health. */

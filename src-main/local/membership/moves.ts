@@ -1,9 +1,10 @@
 import { forgetsLearners } from '@shared/etcd/known-bugs';
 import { errorText, Failure, isFailure } from '../../base/failure';
-import { memberList, type NamedMember, updateMember } from '../../etcd/calls/cluster';
+import { memberList, type NamedMember } from '../../etcd/calls/cluster';
 import { Auth } from '../../etcd/gen/auth_pb';
-import { hexId } from '../../etcd/ids';
 import type { EtcdChannel } from '../../etcd/client/channel';
+import { saveCommit } from '../../members/changes/save-index';
+import { takeStep, updateStep } from '../../members/changes/steps';
 import { databaseOf, hasAuthIn } from '../data/stored-versions';
 import { memberOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
@@ -14,7 +15,6 @@ import { retireCopies } from './data-faults';
 import { portsElsewhere } from './elsewhere';
 import type { MemberCalls } from './member-calls';
 import type { MembershipContext } from './context';
-import { saveCommit } from './save-index';
 
 /** Moves nodes to other ports, and tells the members. The peer URL of a node that did not move is the user's to change. */
 export class Moves {
@@ -91,12 +91,7 @@ export class Moves {
   /** Sets a member's peer URL, unless it has that one already. */
   async tellPort(channel: EtcdChannel, member: NamedMember, url: string): Promise<void> {
     if (member.peerUrls.includes(url)) return;
-    await updateMember(channel, member.ID, url);
-    this.#cluster.did({
-      words: ['member', 'update'],
-      flags: [`--peer-urls=${url}`],
-      args: [hexId(member.ID)],
-    });
+    await takeStep(updateStep(member.ID, [url]), channel, this.#cluster.did);
   }
 
   /**

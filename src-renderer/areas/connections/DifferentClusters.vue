@@ -3,17 +3,16 @@ import type { RemoteConnection } from '@shared/contract/connections';
 import { type MembersState, mixedEndpoints } from '@shared/contract/members';
 import { computed } from 'vue';
 import { usePendingActions } from '../../actions/pending-actions';
-import { useRemotes } from '../../connection/remotes';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { showToast } from '../../ui/overlays/toast';
 import { figureText } from '../../members/figures';
+import { saveEndpoints } from './save-endpoints';
 
 /** Shown when the endpoints of a connection lead to different clusters: which they are, so that the user chooses one. */
 const { connection, state } = defineProps<{ connection: RemoteConnection; state: MembersState }>();
-const remotes = useRemotes();
 const { busy, run } = usePendingActions();
 
 const mixed = computed(() => mixedEndpoints(state.clusters ?? []));
@@ -46,12 +45,7 @@ const isSame = computed(() => {
 });
 
 function save(endpoints: readonly string[]): Promise<boolean> {
-  const { id, name, colour, user, tls, roundTripMs } = connection;
-  const draft = { name, colour, user, tls, roundTripMs, endpoints: [...endpoints], password: null };
-  return run(`use ${id}`, async () => {
-    const outcome = await remotes.save(id, draft);
-    if (!outcome.ok) throw outcome.error;
-  });
+  return run(`use ${connection.id}`, () => saveEndpoints(connection, endpoints));
 }
 async function use(endpoints: readonly string[]): Promise<void> {
   if (!(await save(endpoints))) return;

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
-import { endpointHintOf } from '../../members/role';
+import { roleHintOf } from '../../members/role';
 import type { RemoteMember } from '../../members/remote-members';
 import UiFailure from '../../ui/UiFailure.vue';
 
@@ -10,7 +10,7 @@ import UiFailure from '../../ui/UiFailure.vue';
 const { view } = defineProps<{ view: RemoteMember }>();
 const members = useMembers();
 const roleHint = computed(() =>
-  endpointHintOf(view.role, members.state?.rows.length ?? 0, members.state?.list?.length ?? null),
+  roleHintOf(view.role, members.state?.list?.length ?? Infinity),
 );
 </script>
 

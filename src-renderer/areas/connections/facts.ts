@@ -7,7 +7,7 @@ import { formatClock, formatMs, formatNumber } from '../../words/format';
 
 /** The figures of a remote member, from its last answer. */
 export function useMemberFacts(): (member: RemoteMember) => readonly MemberFact[] {
-  return ({ row, endpoints, behind }) => {
+  return ({ row, endpoints, behind, listed }) => {
     const { status } = row;
     const index = status && figureText(status.raftIndex);
     const n = behind === null ? '' : formatNumber(behind.toString());
@@ -18,7 +18,11 @@ export function useMemberFacts(): (member: RemoteMember) => readonly MemberFact[
     });
     return [
       ...endpoints.map((endpoint) => plain(t('members.column.endpoint'), endpoint, 'endpoint')),
-      plain(t('members.detail.member'), status && status.memberId, 'memberId'),
+      ...(listed?.clientUrls ?? [])
+        .filter((url) => !endpoints.includes(url))
+        .map((url) => plain(t('membership.field.clientUrl'), url, 'endpoint')),
+      ...(listed?.peerUrls ?? []).map((url) => plain(t('membership.field.peerUrl'), url)),
+      plain(t('members.detail.member'), (status ?? listed)?.memberId ?? null, 'memberId'),
       plain(t('members.column.version'), status && status.version),
       plain(t('members.column.dbSize'), status && bytesText(status.dbSize)),
       plain(t('members.column.inUse'), status && bytesText(status.dbSizeInUse)),

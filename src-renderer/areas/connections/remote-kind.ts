@@ -1,4 +1,4 @@
-import { CircleAlert, Lock, LockOpen, ShieldOff, UserRound } from '@lucide/vue';
+import { CircleAlert, Lock, LockOpen, ShieldOff, TriangleAlert, UserRound } from '@lucide/vue';
 import type { RemoteConnection } from '@shared/contract/connections';
 import type { MembersReport } from '@shared/contract/members';
 import { computed, ref, watch } from 'vue';
@@ -10,15 +10,17 @@ import { headlineLine } from '../../members/headline';
 import { useMembers } from '../../members/members';
 import { leaderOf } from '../../members/nodes';
 import { isOutOfReach, viewRemoteMembers } from '../../members/remote-members';
-import { formatNumber } from '../../words/format';
+import { membersUpText } from '../../words/members-up';
 import { useMemberFacts } from './facts';
 import RemoteExplanation from './RemoteExplanation.vue';
 import RemoteButtons from './RemoteButtons.vue';
 import { useConnectionActions } from './connection-actions';
 import { useMemberActions } from './member-actions';
+import MemberMenu from './membership/MemberMenu.vue';
+import RemoteMembership from './membership/RemoteMembership.vue';
 import RemoteTrouble from './RemoteTrouble.vue';
 
-/** A remote cluster in the cluster view: its members as they answer. Their processes cannot be controlled. */
+/** A remote cluster in the cluster view: all members that it lists. Their processes cannot be controlled. */
 function useRemoteCluster(): ReturnType<ClusterKind['use']> {
   const connection = useConnection();
   const members = useMembers();
@@ -106,18 +108,16 @@ function useRemoteCluster(): ReturnType<ClusterKind['use']> {
   return { parts, choose, menuOf, draw: computed(() => null) };
 }
 
-/** The headline, and how many endpoints answer. */
+/** The headline, and how many members are up. */
 function storyLines(report: MembersReport | null): readonly StoryLine[] {
   if (!report) return [headlineLine({ kind: 'connecting' })];
-  const { headline, answering: up, outage, unasked } = report.health;
+  const { health, rows, list } = report;
+  const { headline, answering: up, outage } = health;
   if (up === 0 || outage) return [headlineLine(headline)];
-  const total = report.rows.length;
-  const answering = t('connections.remote.up', { up, n: total }, total);
-  const text =
-    unasked > 0
-      ? t('connections.remote.unasked', { answering, n: formatNumber(unasked) }, unasked)
-      : answering;
-  return [headlineLine(headline), { icon: null, tone: 'text-ink-muted', text }];
+  const text = list ? membersUpText(health) : t('connections.remote.up', { up, n: rows.length }, rows.length);
+  const isShort = list !== null && health.up < health.total;
+  const look = isShort ? { icon: TriangleAlert, tone: 'text-warn' } : { icon: null, tone: 'text-ink-muted' };
+  return [headlineLine(headline), { ...look, text }];
 }
 
 export const remoteKind: ClusterKind = {
@@ -128,5 +128,7 @@ export const remoteKind: ClusterKind = {
     return (connection) => (connection.kind === 'remote' ? actions.menu(connection.remote) : []);
   },
   headerEnd: RemoteButtons,
+  faults: RemoteMembership,
   explanation: RemoteExplanation,
+  detailEnd: MemberMenu,
 };

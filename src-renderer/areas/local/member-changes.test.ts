@@ -24,7 +24,7 @@ import UiFailure from '../../ui/UiFailure.vue';
 import BelowStory from './BelowStory.vue';
 import { useClusterActions } from './cluster-actions';
 import LeaveCluster from './membership/LeaveCluster.vue';
-import { quorumWords } from './membership/quorum-words';
+import { quorumWords } from '../../members/quorum-words';
 import { useNodeActions } from './node/use-node-actions';
 import { provideLocalRemedies } from './remedies';
 import { useClusters } from './state/clusters';

@@ -1,6 +1,6 @@
 import { isDataGone } from '@shared/local/running';
 import { t } from '../../i18n/text';
-import { stateWord, type MemberView } from '../../members/nodes';
+import { isUnasked, stateWord, type MemberView } from '../../members/nodes';
 import { serves } from '@shared/contract/health';
 import { formatNumber, formatShort } from '../../words/format';
 
@@ -32,6 +32,7 @@ const isOtherTerm = ({ term }: MemberView, clusterTerm: string | null) =>
 
 /** What `figuresOf` counts. */
 export function figuresHintOf(view: MemberView, clusterTerm: string | null): string {
+  if (isUnasked(view)) return t('membership.unasked.hint');
   return t(isOtherTerm(view, clusterTerm) ? 'members.ring.termHint' : 'members.ring.indexHint');
 }
 
@@ -40,6 +41,9 @@ export function figuresHintOf(view: MemberView, clusterTerm: string | null): str
  * cluster's, or its index and how far that is behind the leader's. Empty while nothing of this is known.
  */
 export function figuresOf(view: MemberView, members: readonly MemberView[]): readonly string[] {
+  if (view.role === 'unstarted') return view.isVoter ? [] : [t('members.role.learner')];
+  if (view.role === 'unknown')
+    return [t(`membership.unasked.${view.isNamedLeader ? 'leader' : view.isVoter ? 'word' : 'learner'}`)];
   if (view.node?.state.kind === 'stopping') return [t('members.state.stopping')];
   if (view.node && isDataGone(view.node.state)) return [];
   if (view.isCutOff && view.role !== 'cutoff') return [t('members.role.cutoff')];

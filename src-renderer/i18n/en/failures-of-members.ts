@@ -119,7 +119,7 @@ export default {
   },
   MEMBERS_NEED_USER: {
     what: 'The cluster has authentication on, so only its user root may change its members.',
-    next: 'While the cluster runs, open a terminal and type: etcdctl --user root auth disable. Then try again. To switch it on again, type: etcdctl auth enable.',
+    next: 'Sign in as root, then try again.',
   },
   RECOVERY_NOT_NEEDED: {
     what: 'The cluster has a quorum again, so nothing was changed.',
@@ -131,7 +131,7 @@ export default {
   },
   RECOVERED_ALONE: {
     what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',
-    next: 'Open a terminal and type: etcdctl --user root auth disable. If a downgrade is under way, also type: etcdctl downgrade cancel. Then press “Start stopped nodes”. Once they have joined, type: etcdctl auth enable.',
+    next: 'Sign in as root, then start the cluster so that the other nodes join.',
   },
   RECOVERED_IN_PART: {
     what: '{node} has the data of the new cluster, but not all nodes could join it.',
@@ -196,6 +196,30 @@ export default {
   LEARNER_BEHIND: {
     what: 'The learner has not caught up with the leader yet.',
     next: 'Wait a moment, then promote it again.',
+  },
+  MEMBER_NOT_FOUND: {
+    what: 'The cluster has no member {member}.',
+    next: 'It may have been removed meanwhile. Check the members under Cluster.',
+  },
+  NO_VOTER_ANSWERS: {
+    what: 'No endpoint leads to a voting member that knows a leader, so nothing was changed.',
+    next: 'Try again when the cluster has a leader, or add the endpoint of a voting member.',
+  },
+  LEADER_NOT_ASKED: {
+    what: 'Only the leader can hand over, and this connection does not reach {member}.',
+    next: 'Choose “Add their endpoints…” under Cluster, then try again.',
+  },
+  QUORUM_NEEDS_MEMBER: {
+    what: 'The cluster needs {member}: without it, only {left} of the {needed} voting members needed for a quorum would be up.',
+    next: 'First repair or remove the members that are down, or promote a learner.',
+  },
+  PEER_URL_TAKEN: {
+    what: '{url} is already a peer URL of {member}.',
+    next: 'Choose another URL. To replace that member, remove it first.',
+  },
+  LEARNER_CANNOT_MOVE: {
+    what: 'etcd {version} would list {member} as a voter after this change, although it has no vote.',
+    next: 'Promote it first, or remove it and add it again with the new URL.',
   },
   LEARNER: {
     what: '{endpoint} is a learner: it receives the log, but answers hardly any calls until it is promoted.',

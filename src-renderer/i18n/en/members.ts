@@ -148,13 +148,13 @@ export default {
     proxy: 'proxy',
     silent: 'no answer',
     down: 'down',
+    unknown: 'unknown',
+    unstarted: 'not started',
   },
 
   roleHint: {
     leader: 'Replicates every write and sends heartbeats.',
     leaderAlone: 'Leads alone: the cluster has no other member to replicate to.',
-    leaderOnlyEndpoint:
-      'Leads. It is the only endpoint of this connection, so other members of its cluster are not shown here.',
     follower: 'Follows the leader and votes in elections.',
     candidate: 'Knows of no leader: it is waiting for an election or running in one.',
     learner: 'Receives the log but does not vote yet.',
@@ -170,6 +170,8 @@ export default {
       'It passes each call to one of the members, and does not vote. Its figures are those of the member that answered last.',
     silent: 'It does not answer.',
     down: 'No process is running.',
+    unknown: 'The cluster lists it, but no endpoint of this connection is known to lead to it. It may be down.',
+    unstarted: 'It was added to the cluster, and its etcd has not joined yet.',
   },
 
   state: {

@@ -19,18 +19,12 @@ import UiColourMark from '../../ui/UiColourMark.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import { copyAnnounced } from '../../words/announce';
 import { columnsOfConnections, type ConnectionColumn, connectionCell } from './columns';
-import { useConnectionState, useShownVersion } from './connection-state';
+import { useOverview } from './overview';
 
-/** All clusters of this machine and all connections to others, to search, compare and clear up. */
+/** All clusters of this machine and all connections to others, with the health of each, to search, compare and clear up. */
 const open = defineModel<boolean>('open', { required: true });
 const connection = useConnection();
-const stateOf = useConnectionState();
-const shownVersion = useShownVersion();
-/** Only the members of the shown connection are polled. */
-function versionOf(each: Connection): string {
-  if (each.kind === 'local') return each.cluster.version;
-  return isSameConnection(each.ref, connection.ref) ? shownVersion.value : '';
-}
+const knownOf = useOverview();
 const menus = useAreas().flatMap(({ clusterKind }) =>
   clusterKind ? [{ kind: clusterKind.kind, of: clusterKind.useMenu() }] : [],
 );
@@ -42,7 +36,14 @@ const found = computed(() => {
   return connection.connections.filter((each) => texts(each).join(' ').toLowerCase().includes(wanted));
 });
 const cellOf = (each: Connection, column: ConnectionColumn) =>
-  connectionCell(each, column, { state: stateOf(each), version: versionOf(each) });
+  connectionCell(each, column, knownOf(each));
+function classOf(each: Connection, column: ConnectionColumn): string {
+  if (column === 'name')
+    return `flex items-center gap-2 ${isSameConnection(each.ref, connection.ref) ? 'font-semibold' : ''}`;
+  if (column === 'state') return knownOf(each).tone;
+  if (column === 'alarms') return 'font-medium text-danger';
+  return column === 'size' ? 'text-right text-ink-muted tabular-nums' : 'text-ink-muted';
+}
 const columns = useColumns('connections', columnsOfConnections);
 const list = useHeldList(() => found.value, columns, cellOf);
 const active = useFollowedRow(list, (each) => nameOf(each.ref));
@@ -101,10 +102,7 @@ const menuOf = (each: Connection): readonly MenuItem[] => [
                 v-for="column in shown"
                 :key="column"
                 class="cell"
-                :class="[
-                  column === 'name' ? 'flex items-center gap-2' : 'text-ink-muted',
-                  column === 'name' && isSameConnection(each.ref, connection.ref) ? 'font-semibold' : '',
-                ]"
+                :class="classOf(each, column)"
               >
                 <UiColourMark v-if="column === 'name'" :colour="each.colour" />
                 <span class="truncate">{{ cellOf(each, column).text }}</span>

@@ -2,15 +2,20 @@ import type { Connection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import type { CopiedCell } from '../../lists/copies';
 import type { Column } from '../../ui/list/columns';
+import { formatBytes } from '../../words/format';
+import type { Known } from './overview';
 
-export const connectionColumns = ['name', 'place', 'state', 'endpoints', 'version', 'user'] as const;
+export const connectionColumns = ['name', 'state', 'leader', 'version', 'size', 'alarms', 'endpoints', 'place', 'user'] as const;
 export type ConnectionColumn = (typeof connectionColumns)[number];
 
 const looks: Readonly<Record<ConnectionColumn, Omit<Column<string>, 'id' | 'title'>>> = {
-  name: { width: 150, grows: 2, names: true },
-  place: { width: 64 },
-  state: { width: 110 },
-  endpoints: { width: 170, grows: 3 },
+  name: { width: 130, grows: 2, names: true },
+  place: { width: 64, extra: true },
+  state: { width: 140 },
+  leader: { width: 84, grows: 1 },
+  size: { width: 72, figures: true },
+  alarms: { width: 84 },
+  endpoints: { width: 120, grows: 3 },
   version: { width: 64 },
   user: { width: 80, extra: true },
 };
@@ -24,12 +29,6 @@ export function columnsOfConnections(): readonly Column<ConnectionColumn>[] {
   }));
 }
 
-/** What is known of a connection besides its record: see `useConnectionState`; its version is '' while it is not known. */
-interface Known {
-  readonly state: string;
-  readonly version: string;
-}
-
 /** A cell, as text and as it is copied. */
 export function connectionCell(each: Connection, column: ConnectionColumn, known: Known): CopiedCell {
   const isLocal = each.kind === 'local';
@@ -40,6 +39,12 @@ export function connectionCell(each: Connection, column: ConnectionColumn, known
       return { text: t(`shell.connection.place.${each.kind}`), value: each.kind };
     case 'state':
       return { text: known.state };
+    case 'leader':
+      return { text: known.leader };
+    case 'size':
+      return { text: known.dbSize === null ? '' : formatBytes(known.dbSize), value: known.dbSize };
+    case 'alarms':
+      return { text: known.alarms };
     case 'endpoints': {
       const endpoints = isLocal ? each.cluster.nodes.map((node) => node.clientUrl) : each.remote.endpoints;
       return { text: endpoints.join(',') };

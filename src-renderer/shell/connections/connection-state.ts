@@ -1,3 +1,5 @@
+import type { Glance } from '@shared/contract/members';
+import { glanceOf, versionsOf } from '@shared/health/glance';
 import { computed, type ComputedRef } from 'vue';
 import { isSameConnection } from '../../connection/choice';
 import { type Connection, useConnection } from '../../connection/current';
@@ -14,13 +16,13 @@ export function useShownVersion(): ComputedRef<string> {
   const members = useMembers();
   return computed(() => {
     const { cluster } = connection;
-    const answered = (members.state?.rows ?? []).flatMap(({ status, failure, isUnlisted, hidStatus }) =>
-      // A local node that is down gets the cluster's etcd at its next start.
-      status && !isUnlisted && !hidStatus && !(cluster && failure) ? status.version : [],
-    );
-    if (answered.length === 0) return cluster?.version ?? '';
-    return shortened(formatList([...new Set(answered)].sort()), 40);
+    return versionsText(members.state ? versionsOf(members.state, cluster !== null) : [], cluster?.version);
   });
+}
+
+/** `configured` is the version of a local cluster, which counts while none of its nodes answers. */
+export function versionsText(versions: readonly string[], configured = ''): string {
+  return versions.length > 0 ? shortened(formatList(versions), 40) : configured;
 }
 
 /** A connection's state in a word or two; '' when it is not known: only the members of the shown one are polled. */
@@ -30,13 +32,21 @@ export function useConnectionState(): (each: Connection) => string {
 
   return (each) => {
     if (transportState.value === 'lost') return '';
-    if (each.kind === 'local') {
-      const word = clusterWord(each.cluster);
-      return t(`shell.connection.${word.kind}`, 'up' in word ? { up: word.up, total: word.total } : {});
-    }
+    if (each.kind === 'local') return localState(each);
     if (!members.state || !isSameConnection(each.ref, connection.ref)) return '';
-    const { outage, answering, up, total } = members.state.health;
-    if (outage) return t(`shell.connection.${outage === 'unreachable' ? 'dead' : outage}`);
-    return answering > 0 ? t('shell.connection.partly', { up, total }) : '';
+    return remoteState(glanceOf(members.state, false));
   };
+}
+
+export function localState({ cluster }: Extract<Connection, { kind: 'local' }>): string {
+  const word = clusterWord(cluster);
+  return t(`shell.connection.${word.kind}`, 'up' in word ? { up: word.up, total: word.total } : {});
+}
+
+/** '' while no endpoint has answered or failed. */
+export function remoteState({ isDivided, outage, answering, up, total, unasked }: Glance): string {
+  if (isDivided) return t('shell.connection.divided');
+  if (outage) return t(`shell.connection.${outage === 'unreachable' ? 'dead' : outage}`);
+  if (answering === 0) return '';
+  return t(unasked > 0 ? 'shell.connection.unknown' : 'shell.connection.partly', { up, total, unasked });
 }

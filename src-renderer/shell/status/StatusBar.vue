@@ -2,11 +2,12 @@
 import { Crown } from '@lucide/vue';
 import type { Health } from '@shared/contract/health';
 import { quotaOf } from '@shared/contract/local';
+import { glanceOf } from '@shared/health/glance';
 import { isAlive, isLosingData } from '@shared/local/running';
 import { computed } from 'vue';
-import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
-import { alarmsOf, hiddenAlarmsOf } from '../../members/alarms';
+import { alarmsText } from '../../members/alarms';
+import { toneOf } from '../../members/health-tone';
 import { isSlowLink } from '../../members/slow-link';
 import { formatBytes, formatMs, formatNumber, formatQuota, formatUsed } from '../../words/format';
 import { useMembers } from '../../members/members';
@@ -31,20 +32,12 @@ const withoutVote = computed(() => {
   const nodes = connection.cluster ? viewNodes(connection.cluster, members.state) : [];
   return nodes.filter((view) => !view.node.isRemoved && (view.node.joins !== null || !view.isVoter)).length;
 });
-/** etcd's names of the alarms that are raised; empty for none. */
-const alarms = computed(() => {
-  const kinds = [...alarmsOf(members.state).map(({ alarm }) => alarm.kind), ...hiddenAlarmsOf(members.state)];
-  return formatList([...new Set(kinds)].map((kind) => kind.toUpperCase()));
-});
-/**
- * Green: every member that is asked answers and follows a leader. Red: half of them or fewer answer, an alarm is raised, or their data differs or was deleted.
- */
+const glance = computed(() => members.state && glanceOf(members.state, connection.cluster !== null));
+const alarms = computed(() => alarmsText(glance.value?.alarms ?? []));
+/** Also red when the members' data differs or was deleted. */
 const upTone = computed(() => {
-  const { up = 0, total = 0, isWhole = false } = health.value ?? {};
   const isLosing = connection.cluster?.nodes.some(({ state }) => isLosingData(state));
-  if (alarms.value || members.divergence || isLosing) return 'text-danger';
-  if (isWhole) return 'text-ok';
-  return up > total / 2 ? 'text-warn' : 'text-danger';
+  return !glance.value || members.divergence || isLosing ? 'text-danger' : toneOf(glance.value);
 });
 const running = computed(() => connection.cluster?.nodes.some(isAlive) ?? true);
 const isAsking = computed(() =>
@@ -96,7 +89,7 @@ const db = computed(() => {
       </StatusFigure>
       <template v-if="health && summary && transportState !== 'lost' && running && !silence">
         <StatusFigure v-if="health.unasked > 0" :hint="t('shell.status.unaskedHint')">
-          {{ t('shell.status.unasked', { n: formatNumber(health.unasked) }, health.unasked) }}
+          <b class="font-medium text-warn">{{ t('shell.status.unasked', { n: formatNumber(health.unasked) }) }}</b>
         </StatusFigure>
         <StatusFigure v-if="withoutVote > 0" :hint="t('shell.status.withoutVoteHint')">
           {{ t('shell.status.withoutVote', { n: withoutVote }) }}

@@ -5,7 +5,7 @@ import { t } from '../../../i18n/text';
 import { isWhole, type TypedNumber } from '../../../ui/form/typed-number';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
-import { quorumWords } from '../membership/quorum-words';
+import { quorumWords } from '../../../members/quorum-words';
 
 /** How many nodes, and what each number offers. */
 const { size, error } = defineProps<{ size: TypedNumber; error: string | undefined }>();

@@ -10,7 +10,7 @@ import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { inTurn } from '../../../i18n/list';
 import { useClusters } from '../state/clusters';
-import { quorumWords } from './quorum-words';
+import { quorumWords } from '../../../members/quorum-words';
 
 /** Adds a node to a running cluster, and tells beforehand what that does to its quorum. */
 const { cluster, voters, isShort } = defineProps<{
@@ -62,7 +62,7 @@ async function confirm(): Promise<void> {
   >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
       <UiRadios v-model="role" :label="t('local.members.add.role')" :options="options" />
-      <p v-if="isBusy" class="text-xs text-ink-faint" role="status">{{ t('local.members.waits') }}</p>
+      <p v-if="isBusy" class="text-xs text-ink-faint" role="status">{{ t('membership.waits') }}</p>
       <UiFailure v-if="failed !== null" :error="failed" />
     </form>
     <template #footer>

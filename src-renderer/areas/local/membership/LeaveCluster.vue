@@ -3,6 +3,7 @@ import type { Cluster } from '@shared/contract/local';
 import type { ClusterNode } from '@shared/contract/nodes';
 import { survives } from '@shared/etcd/quorum';
 import { computed, shallowRef, watch } from 'vue';
+import ClusterLine from '../../../connection/ClusterLine.vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { failureOf } from '../../../rpc/failure';
@@ -11,7 +12,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { useClusters } from '../state/clusters';
-import { quorumWords } from './quorum-words';
+import { quorumWords } from '../../../members/quorum-words';
 
 /** Asks before a node is removed from its cluster, for good or to join it again; either deletes its data. */
 const { cluster, node, about, voters, isShort, unwell } = defineProps<{
@@ -64,6 +65,7 @@ async function confirm(): Promise<void> {
 <template>
   <UiDialog v-model:open="open" size="sm" :title="said.title">
     <div class="flex flex-col gap-3">
+      <ClusterLine :connection="{ kind: 'local', cluster: cluster.id }" />
       <p>{{ said.text }}</p>
       <p class="rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text">
         {{ node.folder }}
@@ -72,7 +74,7 @@ async function confirm(): Promise<void> {
         {{ t('local.members.needed', { node: node.name, nodes: formatList(unwell) }, unwell.length) }}
       </p>
       <p v-else-if="said.after">{{ said.after }}</p>
-      <p v-if="isBusy" class="text-xs text-ink-faint" role="status">{{ t('local.members.waits') }}</p>
+      <p v-if="isBusy" class="text-xs text-ink-faint" role="status">{{ t('membership.waits') }}</p>
       <UiFailure v-if="failed !== null" :error="failed" />
     </div>
     <template #footer>

@@ -144,7 +144,7 @@ export function useNodeActions(): NodeActions {
     {
       id: 'lead',
       section: 'member',
-      title: () => t('local.members.lead'),
+      title: () => t('membership.lead.entry'),
       hint: () => t('local.members.leadHint'),
       icon: Crown,
       applies: ({ role }) => role === 'follower',
@@ -158,7 +158,7 @@ export function useNodeActions(): NodeActions {
     {
       id: 'promote',
       section: 'member',
-      title: () => t('local.members.promote'),
+      title: () => t('membership.promote.entry'),
       hint: () => t('local.members.promoteHint'),
       icon: Vote,
       applies: ({ role, node }) => role === 'learner' && node.joins !== 'voter',
@@ -176,7 +176,7 @@ export function useNodeActions(): NodeActions {
       disabledReason: needsOthers,
     }),
     asks('removeNode', {
-      title: () => t('local.members.removeNode'),
+      title: () => t('membership.remove.entry'),
       applies: hasOthers,
       icon: UserMinus,
       disabledReason: needsOthers,

@@ -4,13 +4,16 @@ import { type MembersState, NO_MEMBER, onePerMember, votersOf } from '@shared/co
 import { refusesDeletionsWhenFull } from '@shared/etcd/known-bugs';
 import { computed, ref, watch } from 'vue';
 import { usePendingActions } from '../../../actions/pending-actions';
+import ClusterLine from '../../../connection/ClusterLine.vue';
 import { useConnection } from '../../../connection/current';
+import { writeRefusal } from '../../../connection/refusal';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf, namesOf } from '../../../members/alarms';
 import { bytesText } from '../../../members/figures';
 import { fullestOf, isLimit, quotaAt } from '../../../members/space';
 import { engine } from '../../../rpc/engine';
+import { asConfirmed } from '../../../rpc/wire';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
@@ -133,7 +136,7 @@ const asksToCompact = ref(false);
 watch([() => steps.subject, () => noSpace.value.length > 0], () => (asksToCompact.value = false));
 const asksToDisarm = ref(false);
 watch([() => steps.subject, () => corrupt.value.length > 0], () => (asksToDisarm.value = false));
-const compact = () => step('compact', (to) => engine.members.compact(to));
+const compact = () => step('compact', (to) => engine.members.compact(to, asConfirmed()));
 const defragment = (endpoint: string) =>
   step(`defragment ${endpoint}`, (to) => engine.members.defragment({ ...to, endpoint }));
 /** A proxy passes each call to any member, and without the list nobody knows what a majority is. */
@@ -160,10 +163,13 @@ function compare(): void {
     if (about === compared.value) verdict.value = verdictOf(hashes, count, kindOfConnection.value);
   });
 }
-function disarm(): void {
+const refusal = computed(() => writeRefusal({ kind: 'root' }));
+/** Without a dialog of its own, a connection that confirms each write asks about the first alarm, and that answer holds for all. */
+function disarm({ isConfirmed = false } = {}): void {
   const raised = alarms.value.map(({ alarm }) => alarm);
   step('disarm', async (to) => {
-    for (const alarm of raised) await engine.members.disarm({ ...to, alarm });
+    for (const [at, alarm] of raised.entries())
+      await engine.members.disarm({ ...to, alarm }, isConfirmed || at > 0 ? asConfirmed() : {});
     await engine.members.refresh({ connection: to.connection });
     showToast({ tone: 'ok', title: t('members.alarm.disarmed', {}, raised.length) });
   });
@@ -186,7 +192,7 @@ function disarm(): void {
         <UiButton v-if="canCompare" size="sm" variant="primary" :busy="busy('compare')" @click="compare">
           {{ t('members.alarm.hashes.compare') }}
         </UiButton>
-        <UiButton size="sm" :busy="busy('disarm')" @click="asksToDisarm = true">{{
+        <UiButton size="sm" :busy="busy('disarm')" :refusal="refusal" @click="asksToDisarm = true">{{
           t('members.alarm.disarm')
         }}</UiButton>
       </template>
@@ -198,7 +204,7 @@ function disarm(): void {
       :text="t('members.alarm.hasRoomText', { space })"
     >
       <template #actions>
-        <UiButton size="sm" variant="primary" :busy="busy('disarm')" @click="disarm">{{
+        <UiButton size="sm" variant="primary" :busy="busy('disarm')" :refusal="refusal" @click="disarm()">{{
           t('members.alarm.disarm')
         }}</UiButton>
       </template>
@@ -213,7 +219,7 @@ function disarm(): void {
         class="-mx-1 mt-0.5 flex max-h-[calc(var(--window-height)*0.3)] flex-col gap-1.5 overflow-y-auto p-1"
       >
         <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">
-          <UiButton size="sm" :busy="busy('compact')" @click="asksToCompact = true">
+          <UiButton size="sm" :busy="busy('compact')" :refusal="refusal" @click="asksToCompact = true">
             {{ t('members.alarm.compact') }}
           </UiButton>
         </AlarmStep>
@@ -224,7 +230,7 @@ function disarm(): void {
           :detail="t('members.alarm.size', { size: bytesText(dbSize), inUse: bytesText(dbSizeInUse) })"
           :is-taken="taken.has(`defragment ${endpoint}`)"
         >
-          <UiButton size="sm" :busy="busy(`defragment ${endpoint}`)" @click="defragment(endpoint)">
+          <UiButton size="sm" :busy="busy(`defragment ${endpoint}`)" :refusal="refusal" @click="defragment(endpoint)">
             {{ t('members.alarm.defragment') }}
           </UiButton>
         </AlarmStep>
@@ -243,7 +249,7 @@ function disarm(): void {
           :text="t('members.alarm.disarmStep')"
           :detail="t(`members.alarm.moreSpace.${kindOfConnection}`)"
         >
-          <UiButton size="sm" :busy="busy('disarm')" @click="disarm">
+          <UiButton size="sm" :busy="busy('disarm')" :refusal="refusal" @click="disarm()">
             {{ t('members.alarm.disarm') }}
           </UiButton>
         </AlarmStep>
@@ -255,13 +261,13 @@ function disarm(): void {
       :text="t('members.alarm.compactText')"
       :submit="t('members.alarm.compact')"
       @confirm="compact"
-    />
+    ><ClusterLine v-if="connection.ref" class="mt-3" :connection="connection.ref" /></UiConfirm>
     <UiConfirm
       v-model:open="asksToDisarm"
       :title="t('members.alarm.disarmTitle', { name: connection.name })"
       :text="t('members.alarm.disarmText')"
       :submit="t('members.alarm.disarm')"
-      @confirm="disarm"
-    />
+      @confirm="disarm({ isConfirmed: true })"
+    ><ClusterLine v-if="connection.ref" class="mt-3" :connection="connection.ref" /></UiConfirm>
   </div>
 </template>

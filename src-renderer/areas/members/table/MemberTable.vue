@@ -5,7 +5,7 @@ import { computed, ref, useId } from 'vue';
 import { t } from '../../../i18n/text';
 import { sortedRows } from '../../../lists/sorted';
 import { useMembers } from '../../../members/members';
-import type { MemberView } from '../../../members/nodes';
+import { isUnasked, type MemberView } from '../../../members/nodes';
 import { lookOf, type RoleLook } from '../../../members/role-look';
 import { keepEqual } from '../../../rpc/keep-equal';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -20,7 +20,7 @@ import { useTableCopies } from './table-copies';
 /** The status of every member as etcd reports it, one row each. Members that do not answer keep their last row. */
 const { state, views } = defineProps<{ state: MembersState | null; views: readonly MemberView[] }>();
 interface TableRow {
-  readonly endpoint: string;
+  readonly key: string;
   readonly isStale: boolean;
   readonly neverAnswered: boolean;
   readonly role: { readonly look: RoleLook; readonly word: string } | null;
@@ -43,10 +43,13 @@ const { wanted, look, sort } = columns;
 
 const entries = computed(() =>
   sortedRows(
-    (state?.rows ?? []).map((row) => ({
-      row,
-      view: views.find((view) => view.row?.endpoint === row.endpoint) ?? null,
-    })),
+    [
+      ...(state?.rows ?? []).map((row) => ({
+        row,
+        view: views.find((view) => !isUnasked(view) && view.row?.endpoint === row.endpoint) ?? null,
+      })),
+      ...views.flatMap((view) => (isUnasked(view) && view.row ? { row: view.row, view } : [])),
+    ],
     sort.value,
     sortValue,
   ),
@@ -56,7 +59,7 @@ const rows = computed((before?: readonly TableRow[]) =>
   keepEqual(
     before,
     entries.value.map((entry) => ({
-      endpoint: entry.row.endpoint,
+      key: entry.view && isUnasked(entry.view) ? entry.view.id : entry.row.endpoint,
       isStale: entry.row.failure !== null,
       neverAnswered: entry.row.status === null,
       role: entry.view && { look: lookOf(entry.view), word: t(`members.role.${entry.view.role}`) },
@@ -122,7 +125,7 @@ const isOpen = ref(true);
         <tbody>
           <tr
             v-for="row in rows"
-            :key="row.endpoint"
+            :key="row.key"
             v-memo="[row, wanted]"
             :class="row.isStale ? 'stale' : ''"
           >

@@ -2,7 +2,7 @@ import { keepsStatus, type MemberRow, type MemberStatus } from '@shared/contract
 import { failureSentence } from '../../../i18n/failure-text';
 import { t, type Words } from '../../../i18n/text';
 import { errorsText } from '../../../members/alarms';
-import { type MemberView, stateWord } from '../../../members/nodes';
+import { isUnasked, type MemberView, stateWord } from '../../../members/nodes';
 import {
   formatBytes,
   formatClock,
@@ -77,7 +77,8 @@ const unknown: Cell = { kind: 'unknown' };
 /** The cell of a member in a column. */
 export function cellOf(column: ColumnId, { row, view }: MemberEntry): Cell {
   if (column === 'endpoint') return text(row.endpoint);
-  if (column === 'name') return text(row.name);
+  if (column === 'name') return text(row.status || !view || view.node ? row.name : view.name);
+  if (column === 'id' && view && isUnasked(view)) return text(view.id);
   if (column === 'role') return view ? text(t(`members.role.${view.role}`)) : unknown;
   if (column === 'health') return healthCell(row, view);
   if (column === 'errors' && view?.role === 'unlisted') return text(t('members.roleHint.unlisted'));
@@ -93,6 +94,7 @@ export function cellOf(column: ColumnId, { row, view }: MemberEntry): Cell {
 
 /** What is known of its process, else whether it answers; and since when the other cells are out of date. */
 function healthCell(row: MemberRow, view: MemberView | null): Cell {
+  if (view && isUnasked(view)) return text(t('membership.unasked.word'), t('membership.unasked.hint'));
   const { at, failure } = row;
   const isSilent = failure !== null && !keepsStatus(row);
   const node = view?.node;

@@ -7,9 +7,6 @@ export default {
     size: 'Nodes',
     other: 'Other',
     otherSize: 'Number of nodes',
-    quorum:
-      'Quorum {quorum} of {size}. Survives no failure. | Quorum {quorum} of {size}. Survives {n} failure. | Quorum {quorum} of {size}. Survives {n} failures.',
-    even: '{size} nodes survive no more failures than {less}: prefer odd numbers.',
     etcd: 'etcd',
     source: { settings: 'from Settings', app: 'downloaded', path: 'on PATH' },
     unusable: 'cannot be used',

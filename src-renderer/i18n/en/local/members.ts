@@ -1,18 +1,14 @@
 /** Changing the members of a local cluster. */
 export default {
-  lead: 'Make it the leader',
   leadHint: 'The leader hands over to it at once, without an election timeout',
-  promote: 'Promote to voting member',
   promoteHint: 'As soon as it has caught up with the leader',
   replaceNode: 'Replace…',
   replaceHint: 'Deletes its data. It joins again and copies the data from the others',
-  removeNode: 'Remove from the cluster…',
   moveNode: 'Change ports…',
   needsOthers: 'To change the membership, another node must be healthy and have a leader',
   maxNodes: 'A cluster has at most {n} nodes',
   down: 'Start {nodes} or remove it first: etcd takes in a new member only while all others are up | Start {nodes} or remove them first: etcd takes in a new member only while all others are up',
   downWithoutLeader: 'Start {nodes} first: a node can join only while the cluster has a leader',
-  whenAllUp: 'That assumes that all members are up, and one may be down now.',
   needed:
     '{nodes} is not healthy, so the others would have no quorum without {node}. Repair or remove {nodes} first. | {nodes} are not healthy, so the others would have no quorum without {node}. Repair them first.',
   unwell:
@@ -38,7 +34,6 @@ export default {
     submit: 'Add node',
   },
   underWay: 'Wait until the current change of members has finished',
-  waits: 'etcd changes its members only once they have been connected for 5 seconds.',
   replace: {
     title: 'Replace {node}?',
     text: 'The cluster removes {node}, and its data is deleted. Then it joins again as a new member and copies the data from the others.',

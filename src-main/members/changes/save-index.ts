@@ -1,9 +1,9 @@
 import { compareMinors } from '@shared/etcd/versions';
+import type { EtcdctlCommand } from '../../base/etcdctl/recorder';
 import { isFailure } from '../../base/failure';
 import { alarms } from '../../etcd/calls/maintenance';
 import { Auth } from '../../etcd/gen/auth_pb';
 import type { EtcdChannel } from '../../etcd/client/channel';
-import type { MembershipContext } from './context';
 
 const ROLE = 'quorate-save-index';
 
@@ -14,7 +14,7 @@ const ROLE = 'quorate-save-index';
  */
 export async function saveIndex(
   channel: EtcdChannel,
-  { etcdVersion, did }: MembershipContext,
+  { etcdVersion, did }: { readonly etcdVersion: () => string; readonly did: (command: EtcdctlCommand) => void },
 ): Promise<void> {
   if (compareMinors(etcdVersion(), '3.5') >= 0) return;
   const calls = {

@@ -1,4 +1,4 @@
-import { Failure, isFailure } from '../../base/failure';
+import { type Failure, isFailure } from '../../base/failure';
 import { retryVerdictOf } from '../../etcd/retry-verdict';
 
 /**
@@ -8,15 +8,13 @@ import { retryVerdictOf } from '../../etcd/retry-verdict';
 export class Proposal {
   #isUnanswered = false;
 
-  constructor(
-    private readonly code: 'JOIN_UNCONFIRMED' | 'REMOVAL_UNCONFIRMED',
-    private readonly node: string,
-  ) {}
+  /** `unconfirmed` makes the failure that says so. */
+  constructor(private readonly unconfirmed: (cause: Failure) => Failure) {}
 
   /** Waits for an attempt, and fails as it does. */
-  async attempt(call: Promise<unknown>): Promise<void> {
+  async attempt<T>(call: Promise<T>): Promise<T> {
     try {
-      await call;
+      return await call;
     } catch (error) {
       if (isFailure(error) && retryVerdictOf(error) === 'unclear') this.#isUnanswered = true;
       throw error;
@@ -25,8 +23,6 @@ export class Proposal {
 
   /** Throws what the user should hear when the change ends with `cause`. */
   readonly fail = (cause: unknown): never => {
-    throw this.#isUnanswered && isFailure(cause)
-      ? new Failure(this.code, { node: this.node }, { cause })
-      : cause;
+    throw this.#isUnanswered && isFailure(cause) ? this.unconfirmed(cause) : cause;
   };
 }
