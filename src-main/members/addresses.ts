@@ -1,3 +1,4 @@
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import { memberUrl, type TriedAddress } from '@shared/contract/membership';
 import { healthOf } from '@shared/health/health';
 import * as v from 'valibot';
@@ -65,7 +66,7 @@ async function whoAnswers(channel: EtcdChannel): Promise<{ memberId: string; clu
     const { header } = await status(channel, { anonymous: true, deadlineMs });
     return { memberId: hexId(header?.memberId ?? 0n), clusterId: hexId(header?.clusterId ?? 0n) };
   } catch (error) {
-    if (!isFailure(error) || (error.code !== 'AUTH_REQUIRED' && error.code !== 'PERMISSION_DENIED')) throw error;
+    if (!isFailure(error) || !isAccessDenied(error.code)) throw error;
     const id = await identify(channel);
     if (id instanceof Failure) throw id;
     return { memberId: hexId(id) };

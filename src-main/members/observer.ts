@@ -169,7 +169,7 @@ export class MemberObserver implements Disposable {
       changed: () => this.#publish(),
       answered: (channel, row) => this.#answered(channel, row),
       identified: (channel) => {
-        // The list needs a user, which a local cluster does not have.
+        // The list needs a user, which a local cluster may not have.
         if (!this.#options.isLocal) void this.#known.learn(channel);
       },
     });

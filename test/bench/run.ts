@@ -17,6 +17,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   scroll: async () => (await import('./scale/scroll')).scroll(),
   strain: async () => (await import('./scale/strain')).strain(),
   table: async () => (await import('./scale/table')).table(),
+  overview: async () => (await import('./overview')).overview(),
   search: async () => (await import('./scale/search')).search(),
   timeline: async () => (await import('./timeline')).timeline(),
   value: async () => (await import('./value')).value(),

@@ -1,15 +1,15 @@
+import { isAccessDenied } from '@shared/contract/base/refusals';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { reachOf } from '@shared/contract/links';
 import { keepsStatus, type MemberRow } from '@shared/contract/members';
 import { Failure, isFailure } from '../../base/failure';
 import { pause } from '../../base/live';
 import { memberList, type NamedMember } from '../../etcd/calls/cluster';
-import { EtcdChannel } from '../../etcd/client/channel';
+import type { EtcdChannel } from '../../etcd/client/channel';
 import { AGAIN_MS, retrying } from '../../members/changes/retrying';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
 import { isElsewhere, memberOf } from '../node/member-of';
-import { clientUrl } from '../process/plan';
 import { awayElsewhere } from './elsewhere';
 import type { MembershipContext } from './context';
 
@@ -108,11 +108,11 @@ export class MemberCalls {
     });
     const asked = voters.find(leads) ?? voters[0];
     if (!asked) throw new Failure('NODE_NOT_JOINED', { node: but?.name ?? '' });
-    const channel = new EtcdChannel(clientUrl(asked.record));
+    const channel = asked.openChannel();
     try {
       return await work(channel);
     } catch (error) {
-      if (!isFailure(error) || error.code !== 'AUTH_REQUIRED') throw error;
+      if (!isFailure(error) || !isAccessDenied(error.code)) throw error;
       throw new Failure('MEMBERS_NEED_USER', { endpoint: channel.endpoint }, { cause: error });
     } finally {
       channel.dispose();
@@ -136,7 +136,7 @@ export class MemberCalls {
 
   /** What the observer knows of a node. */
   row(node: LocalNode): MemberRow | undefined {
-    const url = clientUrl(node.record);
+    const url = node.clientUrl;
     return this.#cluster.observer().state.value.rows.find(({ endpoint }) => endpoint === url);
   }
 }

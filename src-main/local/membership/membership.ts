@@ -20,7 +20,7 @@ import { runs } from '../node/until-serving';
 import { isNew, missingOf } from '../node/without-data';
 import { isUnused } from '../data/missing-data';
 import { isElsewhere, memberOf, votingNodes } from '../node/member-of';
-import { clientUrl, nodeName, peerUrl } from '../process/plan';
+import { nodeName, peerUrl } from '../process/plan';
 import { findPortsNear } from '../process/ports';
 import { retireCopies } from './data-faults';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
@@ -178,7 +178,7 @@ export class Membership {
 
   /** Makes the leader hand over to a node. Throws NODE_NOT_RUNNING for one that is down or paused, MEMBERS_NEED_USER and NO_LEADER. */
   async lead(node: LocalNode): Promise<void> {
-    const [row, endpoint] = [this.#members.row(node), clientUrl(node.record)];
+    const [row, endpoint] = [this.#members.row(node), node.clientUrl];
     const target = row?.status?.memberId;
     if (!runs(node)) throw new Failure('NODE_NOT_RUNNING', { node: node.name });
     if (row && keepsStatus(row)) throw new Failure('MEMBERS_NEED_USER', { endpoint });

@@ -9,7 +9,7 @@ import { databaseOf, hasAuthIn } from '../data/stored-versions';
 import { memberOf } from '../node/member-of';
 import type { LocalNode } from '../node/node';
 import type { NodeProcess } from '../process/node-process';
-import { clientUrl, peerUrl } from '../process/plan';
+import { peerUrl } from '../process/plan';
 import { checkPorts, consecutive } from '../process/ports';
 import { retireCopies } from './data-faults';
 import { portsElsewhere } from './elsewhere';
@@ -108,8 +108,8 @@ export class Moves {
     } catch (error) {
       if (!isFailure(error) || error.code === 'MEMBERS_NEED_USER') throw error;
       // No member answered, so the data must tell.
-      if (this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder))))
-        throw new Failure('MEMBERS_NEED_USER', { endpoint: clientUrl(first.record) });
+      if (!first.hasUser && this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder))))
+        throw new Failure('MEMBERS_NEED_USER', { endpoint: first.clientUrl });
     }
     // This comes last: with authentication on, waiting for that node would not help.
     const moving = others.find(({ record }) => record.movedFrom !== undefined && !isStillToJoin(record));

@@ -179,18 +179,21 @@ test('the characters in the name of a leader that would reorder the line are wri
   expect(show({ ...sampleMembers(), leader }).text()).toContain('n1\\u202e');
 });
 
-test('members without an endpoint count as not asked', () => {
+test('members without an endpoint are unknown, and the count is then not green', () => {
   const voters = ['n1', 'n2', 'n3'];
+  const bar = show({ ...sampleMembers([sampleRow(0)]), list: sampleList(...voters) });
+  expect(bar.find('.text-ok').exists()).toBe(false);
+  expect(bar.find('.text-danger').exists()).toBe(false);
   expect(show({ ...sampleMembers([sampleRow(0)]), list: sampleList(...voters) }).text()).toMatch(
-    /1\/1 up\s*2 members not asked/,
+    /1\/3 up\s*2 unknown/,
   );
-  expect(show({ ...sampleMembers(), list: sampleList(...voters) }).text()).not.toContain('not asked');
+  expect(show({ ...sampleMembers(), list: sampleList(...voters) }).text()).not.toContain('unknown');
 });
 
 test('the endpoint of a removed member does not stand for another member', () => {
   const rows = [sampleRow(0), sampleRow(1, unreachable)];
   expect(show({ ...sampleMembers(rows), list: sampleList('n1', 'n3', 'n4') }).text()).toContain(
-    '2 members not asked',
+    '2 unknown',
   );
 });
 
@@ -202,13 +205,13 @@ test.each([
   expect(show({ ...sampleMembers(rows), list: sampleList('n1', 'n2') }).text()).toContain('2/2 up');
 });
 
-test('a member that was added to a local cluster by hand counts as not asked', () => {
+test('a member that was added to a local cluster by hand is unknown', () => {
   connection.remote = null;
   connection.cluster = sampleCluster();
   expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2', '') }).text()).toContain(
-    '1 member not asked',
+    '1 unknown',
   );
-  expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2') }).text()).not.toContain('not asked');
+  expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2') }).text()).not.toContain('unknown');
 });
 
 test('a removed node that still answers does not count as up', () => {

@@ -60,7 +60,7 @@ const warnsOfPlain = computed(
 
 function add(): void {
   void attempt(async () => {
-    await saveEndpoints(remote, [...new Set([...remote.endpoints, ...chosen])]);
+    await saveEndpoints(remote, [...new Set([...remote.endpoints, ...chosen])], { sendSavedPassword: true });
     showToast({ tone: 'ok', title: t('membership.endpoints.added', {}, chosen.size) });
     emit('close');
   });
