@@ -133,7 +133,8 @@ export const sampleTrail: LeaderTrail = [{ at: Date.parse(SINCE) - 1000, index: 
 export function sampleList(...names: readonly string[]): ListedMember[] {
   return names.map((name, at) => {
     const own = memberIds.find((_, index) => name === `n${index + 1}` && names.indexOf(name) === at);
-    return { memberId: own ?? `e${at}`, name, isLearner: false, node: own ? name : null };
+    const urls = { peerUrls: [`http://host${at}:2380`], clientUrls: name ? [`http://host${at}:2379`] : [] };
+    return { memberId: own ?? `e${at}`, name, isLearner: false, ...urls, node: own ? name : null };
   });
 }
 

@@ -58,7 +58,7 @@ async function saveConnections(folder: string, endpointsOfEach: readonly (readon
     return { id, name: id, colour: 'teal', endpoints, user: null, password: null, tls, roundTripMs: 2000 };
   });
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  await writeFile(join(folder, 'connections.json'), JSON.stringify({ format: 2, connections }));
+  await writeFile(join(folder, 'connections.json'), JSON.stringify({ version: 2, connections }));
 }
 
 /** How many gRPC calls these members have received, by their own metrics. */

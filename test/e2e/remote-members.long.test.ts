@@ -44,7 +44,6 @@ describe('the members of a remote cluster', () => {
     await view.member('n3', 'unknown').waitFor();
     await bar().getByText('1/3 up').waitFor();
     await bar().getByText('2 unknown').waitFor();
-    //SHOT unknown
     const status = (...flags: string[]) =>
       runCli(['status', `--endpoints=${cluster.node('n1').clientUrl}`, ...flags], { env: home.env() });
     const { stdout } = await status();
@@ -56,7 +55,6 @@ describe('the members of a remote cluster', () => {
   it('get their endpoints, and the dead one then shows as silent', async () => {
     await app.page.getByRole('button', { name: 'Add their endpoints…' }).click();
     await dialog().getByRole('switch', { name: /^n2: /, checked: true }).waitFor();
-    //SHOT endpoints
     await dialog().getByRole('switch', { name: /^n3: /, checked: false }).click();
     await submit('Add 2 endpoints');
     await view.member('n3', 'no answer').waitFor();
@@ -67,7 +65,6 @@ describe('the members of a remote cluster', () => {
     await fromMenu('n2', 'Remove from the cluster…');
     await dialog().getByText('The cluster would stop taking writes.').waitFor();
     expect(await dialog().getByRole('button', { name: 'Remove member' }).isDisabled()).toBe(true);
-    //SHOT remove
     await submit('Cancel');
     await fromMenu('n3', 'Remove from the cluster…');
     await dialog().getByText('Afterwards: Quorum 2 of 2.').waitFor();
@@ -81,11 +78,9 @@ describe('the members of a remote cluster', () => {
     await app.page.getByRole('button', { name: 'Add member…' }).click();
     await dialog().getByLabel('Name').fill('n4');
     await dialog().getByLabel('Peer URLs').fill(peerUrl);
-    //SHOT add
     await dialog().getByRole('button', { name: 'Add learner' }).click();
     const flags = dialog().getByRole('list', { name: 'Start flags' });
     await flags.waitFor();
-    //SHOT flags
     added = start(await flags.getByRole('listitem').allInnerTexts());
     await app.page.keyboard.press('Escape');
     await view.member('n4', 'unknown').waitFor();
@@ -108,7 +103,6 @@ describe('the members of a remote cluster', () => {
     await dialog().getByLabel('Peer URLs').fill('n2:2380');
     await dialog().getByRole('button', { name: 'Update URLs' }).click();
     await dialog().getByText('Type URLs such as').waitFor();
-    //SHOT update
     await dialog().getByLabel('Peer URLs').fill(`${peerUrl}, ${second}`);
     await submit('Update URLs');
     await app.page.getByRole('region', { name: 'Member n2' }).getByText(second).waitFor();
@@ -122,6 +116,5 @@ describe('the members of a remote cluster', () => {
     await app.page.getByRole('menuitem', { name: 'All connections…' }).click();
     await dialog().getByText(/shop\s*3\/3 up\s*n4\s*3\.\d+\.\d+\s*\d+ kB/).first().waitFor();
     await dialog().getByText('unreachable').waitFor();
-    //SHOT all
   });
 });

@@ -52,7 +52,7 @@ describe.each(etcdFolders())('the addresses of other members, etcd $version', ({
     expect(tried?.outcome).toEqual({ kind: 'answers' });
     expect(sent()).not.toBe('');
     expect(sent()).not.toMatch(/wonder land|alice/);
-    await expect(membershipOf(members).update(tried?.memberId ?? '', ['http://127.0.0.1:1'])).rejects.toMatchObject({
+    await expect(membershipOf(members).update(tried?.memberId ?? '', [cluster.node('n2').peerUrl])).rejects.toMatchObject({
       code: 'PERMISSION_DENIED',
     });
   });
