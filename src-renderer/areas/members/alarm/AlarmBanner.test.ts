@@ -20,10 +20,12 @@ import AlarmBanner from './AlarmBanner.vue';
 vi.mock('../../../rpc/engine', async () => (await import('../../../rpc/fake-engine.fixture')).engineModule);
 const { clusterId } = sampleStatus(0);
 const ref = { kind: 'local', cluster: 'c1' } as const;
-const connection: StorePart<typeof useConnection, 'ref' | 'cluster'> = shallowReactive({
+const connection: StorePart<typeof useConnection, 'ref' | 'cluster' | 'find'> = shallowReactive({
   ref,
   cluster: null,
+  find: () => undefined,
 });
+const confirmed = { context: { confirmed: true } };
 vi.mock('../../../connection/current', () => ({ useConnection: () => connection }));
 const members = shallowReactive({ state: sampleMembers() });
 vi.mock('../../../members/members', () => ({ useMembers: () => members }));
@@ -95,7 +97,7 @@ test('a full database names the member, and each step is one button that says wh
   fakeEngine.members.disarm.mockResolvedValue();
   fakeEngine.members.refresh.mockResolvedValue();
   await compact(wrapper);
-  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId });
+  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId }, confirmed);
   expect(wrapper.findAll('li')[0]?.text()).toContain('Done');
   await buttons[2]?.trigger('click');
   await flushPromises();
@@ -106,7 +108,7 @@ test('a full database names the member, and each step is one button that says wh
   await buttons[4]?.trigger('click');
   await flushPromises();
   const alarm = { memberId: memberIds[1], kind: 'nospace' };
-  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm });
+  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm }, {});
 });
 
 test('the steps name the members that no endpoint leads to, which need their space back as well', async () => {
@@ -211,7 +213,7 @@ test('data that differs is told, too, when etcd cannot say whose is wrong', asyn
   question?.vm.$emit('confirm');
   await flushPromises();
   const alarm = { memberId: '0', kind: 'corrupt' };
-  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm });
+  expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm }, confirmed);
 });
 
 test.each([
@@ -366,7 +368,7 @@ test('a step that ends after the user has switched connections is not marked as 
     return Promise.resolve({ revision: '9' });
   });
   await compact(wrapper);
-  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId });
+  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId }, confirmed);
   expect(wrapper.text()).not.toContain('Done');
 });
 
