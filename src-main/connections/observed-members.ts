@@ -115,6 +115,8 @@ function observerOf(
   { isManual }: { readonly isManual: boolean },
 ): MemberObserver {
   const observer = new MemberObserver({ ...options, isManual });
-  observer.setEndpoints(endpoints.map((url) => ({ url, name: url.replace(/^https?:\/\//, ''), running: true })));
+  observer.setEndpoints(
+    endpoints.map((url) => ({ url, name: url.replace(/^https?:\/\//, ''), running: true })),
+  );
   return observer;
 }

@@ -51,7 +51,13 @@ export function membersArea(
     if (connection.kind === 'remote') return remotes.members(connection.id);
     throw new Failure('NOT_FOUND', { what: 'connection', name: connection.cluster });
   };
-  const membershipOf = ({ connection, clusterId }: { connection: ConnectionRef; clusterId?: string | undefined }) =>
+  const membershipOf = ({
+    connection,
+    clusterId,
+  }: {
+    connection: ConnectionRef;
+    clusterId?: string | undefined;
+  }) =>
     new RemoteMembership({
       source: remoteOf(connection),
       clusterId,
@@ -64,7 +70,9 @@ export function membersArea(
     }),
     tryAddresses: os.tryAddresses.handler(({ input }) => tryAddresses(remoteOf(input.connection))),
     add: os.add.handler(({ input }) => membershipOf(input).add(input.name, input.peerUrls)),
-    startFlags: os.startFlags.handler(({ input }) => membershipOf(input).startFlags(input.memberId, input.name)),
+    startFlags: os.startFlags.handler(({ input }) =>
+      membershipOf(input).startFlags(input.memberId, input.name),
+    ),
     promote: os.promote.handler(({ input }) => membershipOf(input).promote(input.memberId)),
     remove: os.remove.handler(({ input }) => membershipOf(input).remove(input.memberId)),
     update: os.update.handler(({ input }) => membershipOf(input).update(input.memberId, input.peerUrls)),

@@ -83,7 +83,8 @@ export class MemberObserver implements Disposable {
     this.#clock = options.clock ?? (() => performance.now());
     this.#leaderless = new FastPollWindow(this.#clock, false);
     this.#silentMembers = new SilentMembers(this.#clock, EXPECT_MS, () => this.#publish());
-    this.#splitBrain = options.credentials && !options.isLocal ? new SplitBrain(options.credentials, this.#clock) : undefined;
+    this.#splitBrain =
+      options.credentials && !options.isLocal ? new SplitBrain(options.credentials, this.#clock) : undefined;
     this.#known = new KnownMembers(this.#clock, () => this.#publish(), options.log, options.nodeOf);
     this.#divisions = this.lineage.clusters.onChange(() => this.#publish());
   }

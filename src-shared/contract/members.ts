@@ -218,18 +218,27 @@ export const members = {
    * Discards the history of all keys up to the present revision, which it returns. Keeps the current values. Waits until
    * the space is free for reuse.
    */
-  compact: writing(v.object(ofAlarm), ({ connection }) => ({ action: 'compact', to: connection })).output(v.object({ revision: decimal })),
+  compact: writing(v.object(ofAlarm), ({ connection }) => ({ action: 'compact', to: connection })).output(
+    v.object({ revision: decimal }),
+  ),
   /**
    * Gives the free space of one member's database back to its disk; the member does not answer meanwhile. NOT_FOUND
    * when the connection has no such endpoint.
    */
-  defragment: writing(v.object({ ...ofAlarm, endpoint: v.string() }), ({ connection, endpoint }) => ({ action: 'defragment', to: connection, subject: endpoint })).output(v.void()),
+  defragment: writing(v.object({ ...ofAlarm, endpoint: v.string() }), ({ connection, endpoint }) => ({
+    action: 'defragment',
+    to: connection,
+    subject: endpoint,
+  })).output(v.void()),
   /** The hash of all keys that one member stores, with their history. NOT_FOUND as for `defragment`. */
   hash: procedure
     .input(v.object({ ...ofAlarm, endpoint: v.string() }))
     .output(v.object({ hash: v.number() })),
   /** Ends an alarm. */
-  disarm: writing(v.object({ ...ofAlarm, alarm }), ({ connection }) => ({ action: 'disarm', to: connection })).output(v.void()),
+  disarm: writing(v.object({ ...ofAlarm, alarm }), ({ connection }) => ({
+    action: 'disarm',
+    to: connection,
+  })).output(v.void()),
   /** Cancels those writes if they still wait: each fails with NOT_SENT. */
   cancelHeld: procedure
     .input(v.object({ connection: connectionRef, ids: v.array(v.string()) }))

@@ -1,4 +1,10 @@
-import { type Alarm, type Glance, type MembersReport, type MembersState, raisedAlarms } from '../contract/members';
+import {
+  type Alarm,
+  type Glance,
+  type MembersReport,
+  type MembersState,
+  raisedAlarms,
+} from '../contract/members';
 
 /** Sums a cluster up for a list. */
 export function glanceOf(report: MembersReport, isLocal: boolean): Glance {

@@ -27,7 +27,9 @@ export function healthOf(told: MembersState, { cluster = null, trail = [], ...pa
   const nodes = cluster ? localMembers(cluster, told, trail) : [];
   const members = cluster ? nodes : remoteMembers(told, trail);
   const others = cluster ? [] : unaskedMembers(told, members);
-  const unasked = cluster ? unaskedVoters(told, true) : others.filter(({ role }) => role === 'unknown').length;
+  const unasked = cluster
+    ? unaskedVoters(told, true)
+    : others.filter(({ role }) => role === 'unknown').length;
   const named = told.leader;
   const role = named && nodes.find((node) => isLeader(node, named))?.role;
   const leader = role === 'down' || role === 'paused' ? null : named;

@@ -112,7 +112,9 @@ export function listedName(
 /** The member that answered at an endpoint, or else the only one that advertises it. */
 function memberIdOf({ status, hidden, endpoint }: MemberRow, { list }: MembersState): string | undefined {
   const advertising = list?.filter(({ clientUrls }) => clientUrls.includes(endpoint)) ?? [];
-  return status?.memberId ?? hidden?.memberId ?? (advertising.length === 1 ? advertising[0]?.memberId : undefined);
+  return (
+    status?.memberId ?? hidden?.memberId ?? (advertising.length === 1 ? advertising[0]?.memberId : undefined)
+  );
 }
 
 function hostOf(endpoint: string): string {

@@ -43,7 +43,10 @@ export function quorumAfter(
 }
 
 /** A leader that others follow is up, even if it is not asked. */
-export function standingOf(memberId: string, { members, leader }: Pick<Health, 'members' | 'leader'>): Standing {
+export function standingOf(
+  memberId: string,
+  { members, leader }: Pick<Health, 'members' | 'leader'>,
+): Standing {
   const role: MemberHealth['role'] = members.find(({ id }) => id === memberId)?.role ?? 'unknown';
   if (serves(role) || role === 'untold' || memberId === leader?.memberId) return 'up';
   return role === 'unknown' || role === 'asking' ? 'unknown' : 'down';

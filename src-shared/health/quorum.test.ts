@@ -92,7 +92,12 @@ it.each<[string, Cluster | null, Partial<MembersState>, Partial<Quorum>]>([
   [
     'a node whose member has no name yet',
     oneKilled,
-    { list: [...sampleList('n1', 'n2'), { memberId: 'd', name: '', isLearner: false, peerUrls: [], clientUrls: [], node: 'n3' }] },
+    {
+      list: [
+        ...sampleList('n1', 'n2'),
+        { memberId: 'd', name: '', isLearner: false, peerUrls: [], clientUrls: [], node: 'n3' },
+      ],
+    },
     { voters: 3, up: 2, untold: 0 },
   ],
   [

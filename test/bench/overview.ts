@@ -37,7 +37,10 @@ export async function overview(): Promise<void> {
       const after = await now();
       return (of: keyof typeof after) => (1000 * (after[of] - before[of])) / MEASURED_MS;
     };
-    await page.getByRole('banner').getByRole('button', { name: /^Connection / }).click();
+    await page
+      .getByRole('banner')
+      .getByRole('button', { name: /^Connection / })
+      .click();
     await page.getByRole('menuitem', { name: 'All connections…' }).click();
     await page.getByRole('dialog').getByText('3/3 up').first().waitFor();
     const open = await perSecond();
@@ -51,7 +54,10 @@ export async function overview(): Promise<void> {
   }
 }
 
-async function saveConnections(folder: string, endpointsOfEach: readonly (readonly string[])[]): Promise<void> {
+async function saveConnections(
+  folder: string,
+  endpointsOfEach: readonly (readonly string[])[],
+): Promise<void> {
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
   const connections = endpointsOfEach.map((endpoints, index) => {
     const id = `c${index}`;

@@ -14,6 +14,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   link: async () => (await import('./link')).link(),
   list: async () => (await import('./scale/list')).list(),
   memory: async () => (await import('./scale/memory')).memory(),
+  route: async () => (await import('./scale/route')).route(),
   scroll: async () => (await import('./scale/scroll')).scroll(),
   strain: async () => (await import('./scale/strain')).strain(),
   table: async () => (await import('./scale/table')).table(),

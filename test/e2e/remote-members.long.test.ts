@@ -112,9 +112,15 @@ describe('the members of a remote cluster', () => {
     await view.openNew();
     await view.type({ Name: 'gone', Endpoints: cluster.node('n3').clientUrl });
     await view.saveAndConnect();
-    await app.page.getByRole('banner').getByRole('button', { name: /^Connection / }).click();
+    await app.page
+      .getByRole('banner')
+      .getByRole('button', { name: /^Connection / })
+      .click();
     await app.page.getByRole('menuitem', { name: 'All connections…' }).click();
-    await dialog().getByText(/shop\s*3\/3 up\s*n4\s*3\.\d+\.\d+\s*\d+ kB/).first().waitFor();
+    await dialog()
+      .getByText(/shop\s*3\/3 up\s*n4\s*3\.\d+\.\d+\s*\d+ kB/)
+      .first()
+      .waitFor();
     await dialog().getByText('unreachable').waitFor();
   });
 });

@@ -73,7 +73,11 @@ export async function promoteMember(channel: EtcdChannel, ID: bigint): Promise<v
 }
 
 /** Tells the members where to reach one of them. Through Raft. */
-export async function updateMember(channel: EtcdChannel, ID: bigint, peerUrls: readonly string[]): Promise<void> {
+export async function updateMember(
+  channel: EtcdChannel,
+  ID: bigint,
+  peerUrls: readonly string[],
+): Promise<void> {
   await channel.unary(Cluster.method.memberUpdate, { ID, peerURLs: [...peerUrls] }, changes);
 }
 

@@ -39,6 +39,7 @@ export async function finishDowngrade(
     did({ words: ['downgrade', 'cancel'] });
   } catch (error) {
     // There is no downgrade, or only root may ask. Neither should hold up the join.
-    if (!isFailure(error) || !['ETCD_ERROR', 'AUTH_REQUIRED', 'PERMISSION_DENIED'].includes(error.code)) throw error;
+    if (!isFailure(error) || !['ETCD_ERROR', 'AUTH_REQUIRED', 'PERMISSION_DENIED'].includes(error.code))
+      throw error;
   }
 }

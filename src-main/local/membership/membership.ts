@@ -13,7 +13,14 @@ import { CatchingUp } from '../../members/changes/catching-up';
 import { Proposal } from '../../members/changes/proposal';
 import { AGAIN_MS } from '../../members/changes/retrying';
 import { saveCommit, saveIndex } from '../../members/changes/save-index';
-import { addStep, moveLeaderStep, promoteStep, removeStep, type Step, takeStep } from '../../members/changes/steps';
+import {
+  addStep,
+  moveLeaderStep,
+  promoteStep,
+  removeStep,
+  type Step,
+  takeStep,
+} from '../../members/changes/steps';
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
@@ -338,7 +345,9 @@ export class Membership {
     )
       throw new Failure('ONLY_VOTER', { node: node.name });
     refuseDeletion(node, others);
-    const proposal = new Proposal((cause) => new Failure('REMOVAL_UNCONFIRMED', { node: node.name }, { cause }));
+    const proposal = new Proposal(
+      (cause) => new Failure('REMOVAL_UNCONFIRMED', { node: node.name }, { cause }),
+    );
     const left = this.#members.change(node, async (channel, member, members) => {
       if (member) {
         await this.#refuseNeeded(node, members);

@@ -108,7 +108,10 @@ export class Moves {
     } catch (error) {
       if (!isFailure(error) || error.code === 'MEMBERS_NEED_USER') throw error;
       // No member answered, so the data must tell.
-      if (!first.hasUser && this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder))))
+      if (
+        !first.hasUser &&
+        this.#cluster.nodes.some(({ lives, dataFolder }) => !lives && hasAuthIn(databaseOf(dataFolder)))
+      )
         throw new Failure('MEMBERS_NEED_USER', { endpoint: first.clientUrl });
     }
     // This comes last: with authentication on, waiting for that node would not help.

@@ -105,7 +105,8 @@ export class RemoteMembership {
       const asked = state.rows.find(({ endpoint }) => endpoint === channel.endpoint)?.status?.memberId;
       if (state.leader?.memberId === memberId) return;
       if (!state.leader) throw new Failure('NO_VOTER_ANSWERS', {});
-      if (state.leader.memberId !== asked) throw new Failure('LEADER_NOT_ASKED', { member: state.leader.name });
+      if (state.leader.memberId !== asked)
+        throw new Failure('LEADER_NOT_ASKED', { member: state.leader.name });
       await this.#take(moveLeaderStep(ID), voter);
     });
   }
@@ -113,11 +114,17 @@ export class RemoteMembership {
   /** Sends a step once. It is sent again only after etcd has refused it because its members have just connected. */
   async #take<T>(step: Step<T>, { channel, members, health }: Voter): Promise<T> {
     const unknown = (cause: Failure) => {
-      const data = { endpoint: channel.endpoint, action: step.command.words.join(' '), because: [...partsOf(cause)] };
+      const data = {
+        endpoint: channel.endpoint,
+        action: step.command.words.join(' '),
+        because: [...partsOf(cause)],
+      };
       return new Failure('OUTCOME_UNKNOWN', data, { cause });
     };
     const proposal = new Proposal(unknown);
-    const isOneDown = members.some(({ ID, isLearner }) => !isLearner && standingOf(hexId(ID), health) === 'down');
+    const isOneDown = members.some(
+      ({ ID, isLearner }) => !isLearner && standingOf(hexId(ID), health) === 'down',
+    );
     const result = await this.cluster.recorded(step.command, () =>
       retrying(
         () => proposal.attempt(step.send(channel)),
@@ -134,7 +141,8 @@ export class RemoteMembership {
     const { source, clusterId } = this.cluster;
     const state = await source.current();
     if (state.clusters) throw new Failure('DIFFERENT_CLUSTERS', { clusters: state.clusters });
-    const rank = ({ status: { memberId, leader } }: VoterRow) => (memberId === avoided ? 2 : memberId === leader ? 0 : 1);
+    const rank = ({ status: { memberId, leader } }: VoterRow) =>
+      memberId === avoided ? 2 : memberId === leader ? 0 : 1;
     const [best] = voterRows(state).sort((one, other) => rank(one) - rank(other));
     // Its own answer then says why a member refuses this user.
     const row = best ?? state.rows.find(({ hidStatus }) => hidStatus);
@@ -176,7 +184,11 @@ function nameOf({ name, ID }: NamedMember, members: readonly NamedMember[]): str
   return listedName({ name, memberId: hexId(ID) }, members);
 }
 
-function refuseTaken(urls: readonly string[], members: readonly NamedMember[], own: NamedMember | null): void {
+function refuseTaken(
+  urls: readonly string[],
+  members: readonly NamedMember[],
+  own: NamedMember | null,
+): void {
   for (const url of urls) {
     const other = members.find((member) => member !== own && member.peerUrls.includes(url));
     if (other) throw new Failure('PEER_URL_TAKEN', { url, member: nameOf(other, members) });

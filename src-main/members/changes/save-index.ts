@@ -14,7 +14,10 @@ const ROLE = 'quorate-save-index';
  */
 export async function saveIndex(
   channel: EtcdChannel,
-  { etcdVersion, did }: { readonly etcdVersion: () => string; readonly did: (command: EtcdctlCommand) => void },
+  {
+    etcdVersion,
+    did,
+  }: { readonly etcdVersion: () => string; readonly did: (command: EtcdctlCommand) => void },
 ): Promise<void> {
   if (compareMinors(etcdVersion(), '3.5') >= 0) return;
   const calls = {

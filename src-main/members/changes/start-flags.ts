@@ -12,7 +12,9 @@ export function startFlags(own: Peer, members: readonly Peer[]): string[] {
   const all = [...members.filter(({ ID }) => ID !== own.ID), own];
   const nameOf = (member: Peer) => {
     const isShared = all.some((other) => other !== member && other.name === member.name);
-    return member === own || (!isShared && /^[^\s=,&;+%]+$/.test(member.name)) ? member.name : hexId(member.ID);
+    return member === own || (!isShared && /^[^\s=,&;+%]+$/.test(member.name))
+      ? member.name
+      : hexId(member.ID);
   };
   const cluster = all.flatMap((member) => member.peerUrls.map((url) => `${nameOf(member)}=${url}`));
   return [

@@ -40,7 +40,10 @@ export function updateStep(id: bigint, peerUrls: readonly string[]): Step {
 
 /** Only the leader takes it. */
 export function moveLeaderStep(id: bigint): Step {
-  return { command: { words: ['move-leader'], args: [hexId(id)] }, send: (channel) => moveLeader(channel, id) };
+  return {
+    command: { words: ['move-leader'], args: [hexId(id)] },
+    send: (channel) => moveLeader(channel, id),
+  };
 }
 
 /** Sends a step, and passes its command to `did` once it has worked. */

@@ -9,9 +9,7 @@ import UiFailure from '../../ui/UiFailure.vue';
 /** What a remote member does, or why it does not answer. */
 const { view } = defineProps<{ view: RemoteMember }>();
 const members = useMembers();
-const roleHint = computed(() =>
-  roleHintOf(view.role, members.state?.list?.length ?? Infinity),
-);
+const roleHint = computed(() => roleHintOf(view.role, members.state?.list?.length ?? Infinity));
 </script>
 
 <template>

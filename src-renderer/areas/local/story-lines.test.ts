@@ -66,7 +66,10 @@ it('says of members that run elsewhere that nobody knows whether they are up', (
 });
 
 it('reports a learner that was added by hand, and says that it holds up a change of etcd', () => {
-  const list = [...sampleList('n1'), { memberId: 'ff', name: '', isLearner: true, peerUrls: [], clientUrls: [], node: null }];
+  const list = [
+    ...sampleList('n1'),
+    { memberId: 'ff', name: '', isLearner: true, peerUrls: [], clientUrls: [], node: null },
+  ];
   const etcdBefore = { version: '3.5.30', path: '/opt/etcd' };
   const cluster = sampleCluster([up], { etcdBefore, version: '3.6.16' });
   expect(linesOf(cluster, sampleMembers(undefined, { list })).slice(2)).toEqual([

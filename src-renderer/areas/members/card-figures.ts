@@ -42,8 +42,9 @@ export function figuresHintOf(view: MemberView, clusterTerm: string | null): str
  */
 export function figuresOf(view: MemberView, members: readonly MemberView[]): readonly string[] {
   if (view.role === 'unstarted') return view.isVoter ? [] : [t('members.role.learner')];
+  if (view.isNamedLeader) return [t('membership.unasked.leader')];
   if (view.role === 'unknown')
-    return [t(`membership.unasked.${view.isNamedLeader ? 'leader' : view.isVoter ? 'word' : 'learner'}`)];
+    return [t(view.isVoter ? 'membership.unasked.word' : 'membership.unasked.learner')];
   if (view.node?.state.kind === 'stopping') return [t('members.state.stopping')];
   if (view.node && isDataGone(view.node.state)) return [];
   if (view.isCutOff && view.role !== 'cutoff') return [t('members.role.cutoff')];

@@ -170,7 +170,8 @@ export default {
       'It passes each call to one of the members, and does not vote. Its figures are those of the member that answered last.',
     silent: 'It does not answer.',
     down: 'No process is running.',
-    unknown: 'The cluster lists it, but no endpoint of this connection is known to lead to it. It may be down.',
+    unknown:
+      'The cluster lists it, but no endpoint of this connection is known to lead to it. It may be down.',
     unstarted: 'It was added to the cluster, and its etcd has not joined yet.',
   },
 

@@ -35,7 +35,8 @@ export default {
     answers: 'Answers.',
     other: 'Another etcd answers at this address.',
     password: 'Once you add them, the password of {user} is sent to the chosen addresses.',
-    plain: '{endpoints} does not use TLS, so keys, values and any password go there unencrypted. | {endpoints} do not use TLS, so keys, values and any password go there unencrypted.',
+    plain:
+      '{endpoints} does not use TLS, so keys, values and any password go there unencrypted. | {endpoints} do not use TLS, so keys, values and any password go there unencrypted.',
     tooMany: 'A connection has at most {n} endpoints.',
     submit: 'Add endpoints | Add {n} endpoint | Add {n} endpoints',
     added: '1 endpoint added | {n} endpoints added',
@@ -55,7 +56,8 @@ export default {
     title: 'Add a member to {name}',
     text: 'It joins as a learner and copies the data. Promote it when it has caught up.',
     promoted: 'Once promoted: {quorum}',
-    hasLearner: 'The cluster already has a learner. etcd allows only one, unless --max-learners says otherwise.',
+    hasLearner:
+      'The cluster already has a learner. etcd allows only one, unless --max-learners says otherwise.',
     submit: 'Add learner',
   },
   flags: {
@@ -78,7 +80,8 @@ export default {
     entry: 'Remove from the cluster…',
     title: 'Remove {member}?',
     text: 'Its etcd stops, and cannot join again with its present data.',
-    leads: 'It leads now. If Quorate reaches it and another voter, it hands over first. Otherwise writes wait for an election.',
+    leads:
+      'It leads now. If Quorate reaches it and another voter, it hands over first. Otherwise writes wait for an election.',
     endpoint: 'Its endpoint is removed from this connection.',
     onlyEndpoint: 'This connection has no other endpoint, and would no longer reach the cluster.',
     onlyVoter: 'It is the only voting member, so it cannot leave.',

@@ -60,8 +60,7 @@ export default {
     up: '{up}/{total} up',
     upHint: 'Members that are known to be up, out of all members',
     unasked: '{n} unknown',
-    unaskedHint:
-      'Quorate has no endpoints for these members, so they may be down. See Cluster.',
+    unaskedHint: 'Quorate has no endpoints for these members, so they may be down. See Cluster.',
     withoutVote: '{n} without a vote',
     withoutVoteHint: 'Learners and nodes that are still joining do not count for the quorum',
     cutOff: '{n} cut off',

@@ -35,8 +35,7 @@ const found = computed(() => {
   const texts = (each: Connection) => [cellOf(each, 'name').text, cellOf(each, 'endpoints').text];
   return connection.connections.filter((each) => texts(each).join(' ').toLowerCase().includes(wanted));
 });
-const cellOf = (each: Connection, column: ConnectionColumn) =>
-  connectionCell(each, column, knownOf(each));
+const cellOf = (each: Connection, column: ConnectionColumn) => connectionCell(each, column, knownOf(each));
 function classOf(each: Connection, column: ConnectionColumn): string {
   if (column === 'name')
     return `flex items-center gap-2 ${isSameConnection(each.ref, connection.ref) ? 'font-semibold' : ''}`;
@@ -98,12 +97,7 @@ const menuOf = (each: Connection): readonly MenuItem[] => [
         >
           <template #row="{ row: each, columns: shown }">
             <div v-if="each" class="list-row h-full text-sm">
-              <span
-                v-for="column in shown"
-                :key="column"
-                class="cell"
-                :class="classOf(each, column)"
-              >
+              <span v-for="column in shown" :key="column" class="cell" :class="classOf(each, column)">
                 <UiColourMark v-if="column === 'name'" :colour="each.colour" />
                 <span class="truncate">{{ cellOf(each, column).text }}</span>
               </span>

@@ -5,7 +5,17 @@ import type { Column } from '../../ui/list/columns';
 import { formatBytes } from '../../words/format';
 import type { Known } from './overview';
 
-export const connectionColumns = ['name', 'state', 'leader', 'version', 'size', 'alarms', 'endpoints', 'place', 'user'] as const;
+export const connectionColumns = [
+  'name',
+  'state',
+  'leader',
+  'version',
+  'size',
+  'alarms',
+  'endpoints',
+  'place',
+  'user',
+] as const;
 export type ConnectionColumn = (typeof connectionColumns)[number];
 
 const looks: Readonly<Record<ConnectionColumn, Omit<Column<string>, 'id' | 'title'>>> = {

@@ -22,7 +22,14 @@ export interface Known {
   readonly alarms: string;
 }
 
-const NOTHING: Known = { state: '', tone: 'text-ink-muted', leader: '', version: '', dbSize: null, alarms: '' };
+const NOTHING: Known = {
+  state: '',
+  tone: 'text-ink-muted',
+  leader: '',
+  version: '',
+  dbSize: null,
+  alarms: '',
+};
 
 /** Follows all connections until the effect scope ends, and pauses while the window is hidden. */
 export function useOverview(): (each: Connection) => Known {
@@ -46,7 +53,10 @@ export function useOverview(): (each: Connection) => Known {
 /** `glance` is undefined until the cluster has been asked, and null when it cannot be. */
 function knownOf(each: Connection, glance: Glance | null | undefined): Known {
   if (each.kind === 'local') {
-    const own = { state: localState(each), version: versionsText(glance?.versions ?? [], each.cluster.version) };
+    const own = {
+      state: localState(each),
+      version: versionsText(glance?.versions ?? [], each.cluster.version),
+    };
     return { ...(glance && isRunning(each.cluster) ? figuresOf(glance) : NOTHING), ...own };
   }
   if (glance === null) return { ...NOTHING, state: t('shell.connection.unusable'), tone: 'text-danger' };

@@ -192,9 +192,7 @@ test('members without an endpoint are unknown, and the count is then not green',
 
 test('the endpoint of a removed member does not stand for another member', () => {
   const rows = [sampleRow(0), sampleRow(1, unreachable)];
-  expect(show({ ...sampleMembers(rows), list: sampleList('n1', 'n3', 'n4') }).text()).toContain(
-    '2 unknown',
-  );
+  expect(show({ ...sampleMembers(rows), list: sampleList('n1', 'n3', 'n4') }).text()).toContain('2 unknown');
 });
 
 test.each([
@@ -208,9 +206,7 @@ test.each([
 test('a member that was added to a local cluster by hand is unknown', () => {
   connection.remote = null;
   connection.cluster = sampleCluster();
-  expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2', '') }).text()).toContain(
-    '1 unknown',
-  );
+  expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2', '') }).text()).toContain('1 unknown');
   expect(show({ ...sampleMembers(), list: sampleList('n1', 'n2') }).text()).not.toContain('unknown');
 });
 

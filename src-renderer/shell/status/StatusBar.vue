@@ -89,7 +89,9 @@ const db = computed(() => {
       </StatusFigure>
       <template v-if="health && summary && transportState !== 'lost' && running && !silence">
         <StatusFigure v-if="health.unasked > 0" :hint="t('shell.status.unaskedHint')">
-          <b class="font-medium text-warn">{{ t('shell.status.unasked', { n: formatNumber(health.unasked) }) }}</b>
+          <b class="font-medium text-warn">{{
+            t('shell.status.unasked', { n: formatNumber(health.unasked) })
+          }}</b>
         </StatusFigure>
         <StatusFigure v-if="withoutVote > 0" :hint="t('shell.status.withoutVoteHint')">
           {{ t('shell.status.withoutVote', { n: withoutVote }) }}

@@ -14,7 +14,12 @@ import { until } from '../../support/until';
 
 function observe(endpoint: string, user: { name: string; password: string } | null): ObservedMembers {
   const credentials = openCredentials({ user, tls: null });
-  const members = new ObservedMembers({ endpoints: [endpoint], credentials, intervalMs: () => 1000, log: silentLog });
+  const members = new ObservedMembers({
+    endpoints: [endpoint],
+    credentials,
+    intervalMs: () => 1000,
+    log: silentLog,
+  });
   onTestFinished(() => members.dispose());
   return members;
 }
@@ -37,7 +42,11 @@ describe.each(etcdFolders())('the addresses of other members, etcd $version', ({
   /** Two members that both advertise one port, which leads to the second. */
   async function tappedCluster() {
     const [port = 0] = await freePorts(1);
-    const cluster = await startCluster({ folder, size: 2, flags: [`--advertise-client-urls=http://127.0.0.1:${port}`] });
+    const cluster = await startCluster({
+      folder,
+      size: 2,
+      flags: [`--advertise-client-urls=http://127.0.0.1:${port}`],
+    });
     onTestFinished(() => cluster.dispose());
     const sent = await tap(port, Number(new URL(cluster.node('n2').clientUrl).port));
     return { cluster, sent };
@@ -52,7 +61,9 @@ describe.each(etcdFolders())('the addresses of other members, etcd $version', ({
     expect(tried?.outcome).toEqual({ kind: 'answers' });
     expect(sent()).not.toBe('');
     expect(sent()).not.toMatch(/wonder land|alice/);
-    await expect(membershipOf(members).update(tried?.memberId ?? '', [cluster.node('n2').peerUrl])).rejects.toMatchObject({
+    await expect(
+      membershipOf(members).update(tried?.memberId ?? '', [cluster.node('n2').peerUrl]),
+    ).rejects.toMatchObject({
       code: 'PERMISSION_DENIED',
     });
   });

@@ -19,7 +19,12 @@ describe('the members of a remote cluster', () => {
     const { members } = remote;
     const health = async () => healthOf(await members.current());
     const memberNamed = async (name: string) => (await health()).members.find((each) => each.name === name);
-    return { members, health, memberNamed, idOf: async (name: string) => (await memberNamed(name))?.id ?? '' };
+    return {
+      members,
+      health,
+      memberNamed,
+      idOf: async (name: string) => (await memberNamed(name))?.id ?? '',
+    };
   }
 
   it('can each lead, but only a leader that has an endpoint hands over', async () => {
@@ -49,7 +54,9 @@ describe('the members of a remote cluster', () => {
     await until('it is listed', () => before.memberNamed(memberId));
     expect(await before.memberNamed(memberId)).toMatchObject({ role: 'unstarted', isVoter: false });
     expect(await membershipOf(before.members).startFlags(memberId, 'n4')).toEqual(flags);
-    await expect(membershipOf(before.members).promote(memberId)).rejects.toMatchObject({ code: 'LEARNER_BEHIND' });
+    await expect(membershipOf(before.members).promote(memberId)).rejects.toMatchObject({
+      code: 'LEARNER_BEHIND',
+    });
 
     const node = start(flags);
     onTestFinished(() => node.kill());
@@ -82,8 +89,14 @@ describe('the members of a remote cluster', () => {
     const { members, health } = connect([cluster.node('n1').clientUrl]);
     await until('a survivor leads', async () => ['n1', 'n2'].includes((await health()).leader?.name ?? ''));
     expect(await health()).toMatchObject({ up: 1, total: 3, unasked: 2, isWhole: false });
-    const tried = new Map((await tryAddresses(members)).map(({ endpoint, outcome }) => [endpoint, outcome.kind]));
-    expect(cluster.endpoints.map((endpoint) => tried.get(endpoint))).toEqual([undefined, 'answers', 'failed']);
+    const tried = new Map(
+      (await tryAddresses(members)).map(({ endpoint, outcome }) => [endpoint, outcome.kind]),
+    );
+    expect(cluster.endpoints.map((endpoint) => tried.get(endpoint))).toEqual([
+      undefined,
+      'answers',
+      'failed',
+    ]);
   });
 
   it('keep a voter that the quorum needs, and let the dead one go', async () => {

@@ -36,7 +36,8 @@ function show(addresses: readonly TriedAddress[]): void {
   tried.value = addresses.filter(({ endpoint }) => !remote.endpoints.includes(endpoint));
   const isSecure = (endpoint: string) => endpoint.startsWith('https:');
   const good = tried.value.filter(
-    ({ endpoint, outcome }) => outcome.kind === 'answers' && (isSecure(endpoint) || !remote.endpoints.some(isSecure)),
+    ({ endpoint, outcome }) =>
+      outcome.kind === 'answers' && (isSecure(endpoint) || !remote.endpoints.some(isSecure)),
   );
   for (const { endpoint } of onePerMember(good)) chosen.add(endpoint);
 }
@@ -47,7 +48,10 @@ const rows = computed(() =>
     return {
       endpoint,
       label: t('membership.endpoints.label', { member, endpoint }),
-      hint: outcome.kind === 'failed' ? failureSentence(outcome.failure) : t(`membership.endpoints.${outcome.kind}`),
+      hint:
+        outcome.kind === 'failed'
+          ? failureSentence(outcome.failure)
+          : t(`membership.endpoints.${outcome.kind}`),
       isOther: outcome.kind === 'other',
     };
   }),
@@ -55,7 +59,9 @@ const rows = computed(() =>
 const plain = computed(() => [...chosen].filter((endpoint) => endpoint.startsWith('http:')));
 const areTooMany = computed(() => remote.endpoints.length + chosen.size > MAX_ENDPOINTS);
 const warnsOfPlain = computed(
-  () => plain.value.length > 0 && (remote.user !== null || remote.endpoints.some((url) => url.startsWith('https:'))),
+  () =>
+    plain.value.length > 0 &&
+    (remote.user !== null || remote.endpoints.some((url) => url.startsWith('https:'))),
 );
 
 function add(): void {
@@ -95,7 +101,9 @@ function add(): void {
       <p v-if="warnsOfPlain" class="text-warn">
         {{ t('membership.endpoints.plain', { endpoints: formatList(plain) }, plain.length) }}
       </p>
-      <p v-if="areTooMany && !busy" class="text-warn">{{ t('membership.endpoints.tooMany', { n: MAX_ENDPOINTS }) }}</p>
+      <p v-if="areTooMany && !busy" class="text-warn">
+        {{ t('membership.endpoints.tooMany', { n: MAX_ENDPOINTS }) }}
+      </p>
       <UiFailure v-if="error !== null" :error="error" />
     </div>
     <template #footer>

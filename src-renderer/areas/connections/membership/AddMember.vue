@@ -90,7 +90,9 @@ const copy = () => copyAnnounced(flags.value?.join(' ') ?? '', t('membership.fla
     </form>
     <template #footer>
       <UiDialogCancel :sent="busy && !added" :ended="flags !== null" @leave="emit('close')" />
-      <UiButton v-if="flags" variant="primary" :icon="Copy" @click="copy">{{ t('membership.flags.copy') }}</UiButton>
+      <UiButton v-if="flags" variant="primary" :icon="Copy" @click="copy">{{
+        t('membership.flags.copy')
+      }}</UiButton>
       <UiButton v-else variant="primary" type="submit" :form="form" :busy="busy">
         {{ t(added ? 'membership.flags.show' : 'membership.add.submit') }}
       </UiButton>

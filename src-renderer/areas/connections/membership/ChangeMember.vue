@@ -43,7 +43,10 @@ const words = computed<ChangeWords | null>((before = null) =>
 
 function submit(): void {
   isChecked.value = true;
-  const [to, peerUrls] = [{ ...target, memberId: member.id }, change === 'update' ? peerUrlsIn(urls.value) : []];
+  const [to, peerUrls] = [
+    { ...target, memberId: member.id },
+    change === 'update' ? peerUrlsIn(urls.value) : [],
+  ];
   if (!peerUrls) return;
   void attempt(async () => {
     if (change === 'update') await engine.members.update({ ...to, peerUrls }, asConfirmed());
@@ -61,7 +64,12 @@ async function dropEndpoints(): Promise<void> {
 </script>
 
 <template>
-  <UiDialog open size="sm" :title="t(`membership.${texts}.title`, { member: member.name })" @update:open="emit('close')">
+  <UiDialog
+    open
+    size="sm"
+    :title="t(`membership.${texts}.title`, { member: member.name })"
+    @update:open="emit('close')"
+  >
     <form :id="form" class="flex flex-col gap-3" @submit.prevent="submit">
       <ClusterLine :connection="target.connection" />
       <p>{{ t(`membership.${texts}.text`) }}</p>

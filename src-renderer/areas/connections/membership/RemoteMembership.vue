@@ -45,7 +45,12 @@ onScopeDispose(close);
     </div>
     <AddEndpoints v-if="asking?.about === 'endpoints'" :remote="connection.remote" @close="close" />
     <AddMember v-else-if="asking?.about === 'add'" :target="asking.target" :added="null" @close="close" />
-    <AddMember v-else-if="asking?.about === 'flags'" :target="asking.target" :added="asking.member" @close="close" />
+    <AddMember
+      v-else-if="asking?.about === 'flags'"
+      :target="asking.target"
+      :added="asking.member"
+      @close="close"
+    />
     <ChangeMember
       v-else-if="asking"
       :change="asking.about"

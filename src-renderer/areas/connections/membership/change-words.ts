@@ -31,16 +31,22 @@ export function changeWords(
   const risk = isRisky && after.kind !== 'held' ? [riskText(after.kind, after)] : [];
   switch (change) {
     case 'moveLeader':
-      return { facts: [same], warnings: member.role === 'unknown' ? [t('membership.lead.unasked')] : [], isRefused: false };
+      return {
+        facts: [same],
+        warnings: member.role === 'unknown' ? [t('membership.lead.unasked')] : [],
+        isRefused: false,
+      };
     case 'update': {
       // A single member needs no peer URL for its quorum.
-      const warnings = after.voters > 1 ? risk.map((text) => inTurn([t('membership.update.meanwhile'), text])) : [];
+      const warnings =
+        after.voters > 1 ? risk.map((text) => inTurn([t('membership.update.meanwhile'), text])) : [];
       return { facts: [same], warnings, isRefused: false };
     }
     case 'promote':
       return { facts: [afterText(after)], warnings: risk, isRefused: false };
     case 'remove': {
-      if (after.voters === 0) return { facts: [], warnings: [t('membership.remove.onlyVoter')], isRefused: true };
+      if (after.voters === 0)
+        return { facts: [], warnings: [t('membership.remove.onlyVoter')], isRefused: true };
       const isOnlyWay = endpoints.every((endpoint) => member.endpoints.includes(endpoint));
       return {
         facts: [

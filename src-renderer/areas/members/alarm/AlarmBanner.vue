@@ -230,7 +230,12 @@ function disarm({ isConfirmed = false } = {}): void {
           :detail="t('members.alarm.size', { size: bytesText(dbSize), inUse: bytesText(dbSizeInUse) })"
           :is-taken="taken.has(`defragment ${endpoint}`)"
         >
-          <UiButton size="sm" :busy="busy(`defragment ${endpoint}`)" :refusal="refusal" @click="defragment(endpoint)">
+          <UiButton
+            size="sm"
+            :busy="busy(`defragment ${endpoint}`)"
+            :refusal="refusal"
+            @click="defragment(endpoint)"
+          >
             {{ t('members.alarm.defragment') }}
           </UiButton>
         </AlarmStep>
@@ -261,13 +266,15 @@ function disarm({ isConfirmed = false } = {}): void {
       :text="t('members.alarm.compactText')"
       :submit="t('members.alarm.compact')"
       @confirm="compact"
-    ><ClusterLine v-if="connection.ref" class="mt-3" :connection="connection.ref" /></UiConfirm>
+      ><ClusterLine v-if="connection.ref" class="mt-3" :connection="connection.ref"
+    /></UiConfirm>
     <UiConfirm
       v-model:open="asksToDisarm"
       :title="t('members.alarm.disarmTitle', { name: connection.name })"
       :text="t('members.alarm.disarmText')"
       :submit="t('members.alarm.disarm')"
       @confirm="disarm({ isConfirmed: true })"
-    ><ClusterLine v-if="connection.ref" class="mt-3" :connection="connection.ref" /></UiConfirm>
+      ><ClusterLine v-if="connection.ref" class="mt-3" :connection="connection.ref"
+    /></UiConfirm>
   </div>
 </template>

@@ -123,12 +123,7 @@ const isOpen = ref(true);
           @resize="columns.resize"
         />
         <tbody>
-          <tr
-            v-for="row in rows"
-            :key="row.key"
-            v-memo="[row, wanted]"
-            :class="row.isStale ? 'stale' : ''"
-          >
+          <tr v-for="row in rows" :key="row.key" v-memo="[row, wanted]" :class="row.isStale ? 'stale' : ''">
             <component
               :is="column.names ? 'th' : 'td'"
               v-for="(column, index) in wanted"
