@@ -9,6 +9,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
   access: 'refresh',
   app: 'audienceUrl checkForUpdates hello pickFile present',
   changes: 'check forget values',
+  connectionFiles: 'export import preview',
   connections: 'keepPem remove save',
   etcdctl: 'environment keyAs line',
   guards: 'lock unlock',
