@@ -13,6 +13,7 @@ import type { ChangeWriter } from './changes/writer';
 import { Connections, type LocalConnections } from './connections/connections';
 import { type Etcdctl, etcdctlFor } from './connections/etcdctl-choice';
 import { RemoteConnections } from './connections/remotes';
+import { namespaceOf } from './etcd/client/credentials';
 import { launchLookupsWith } from './etcd/client/dials/lookups';
 import { CommandLog } from './etcdctl/command-log';
 import { Jobs } from './jobs/jobs';
@@ -96,7 +97,8 @@ export async function openServices(
   );
   const folder = join(dataFolder, 'clusters');
   const commands = new CommandLog({
-    endpointsOf: (id) => remotes.endpointsOf(id),
+    endpointsOf: (id) => remotes.recordOf(id)?.endpoints,
+    namespaceOf: (id) => namespaceOf(remotes.recordOf(id)?.namespace ?? ''),
   });
   const clusters = parts.add(
     await LocalClusters.open({ folder, toolchain, users, refreshMs, launcher, commands, log }),

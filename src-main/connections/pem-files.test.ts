@@ -53,7 +53,11 @@ describe('PEM files that were handed in', () => {
     const files = new PemFiles(folder);
     const key = files.keep('key.pem', 'a secret');
     const tls = { ca: '/certificates/ca.pem', certificate: null, key, serverName: null, skipVerify: false };
-    expect(files.located({ ...tls, key: join('/former/certificates', basename(key)) })).toEqual(tls);
+    const settingsWith = (path: string) => {
+      const server = { host: 'bastion', port: null, user: '', signIn: 'key', keyFile: path } as const;
+      return { tls: { ...tls, key: path }, route: { kind: 'ssh' as const, server, jumps: [server] } };
+    };
+    expect(files.located(settingsWith(join('/former/certificates', basename(key))))).toEqual(settingsWith(key));
   });
 
   it('are kept for their user only, in one folder whatever their name, until no connection uses them', () => {

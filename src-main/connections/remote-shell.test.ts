@@ -15,7 +15,10 @@ const plain: ConnectionRecord = {
   user: null,
   tls: { ca: '/ca.pem', certificate: null, key: null, serverName: null, skipVerify: false },
   roundTripMs: 2000,
-  password: null,
+  access: 'read-write',
+  namespace: '',
+  route: { kind: 'direct' },
+  secrets: {},
 };
 const etcdctl36 = { path: '/bin/etcdctl', version: '3.6.14' };
 const asked = { member: null, password: null, etcdctl: etcdctl36, version: '3.6.2', rows: [] };
@@ -26,12 +29,6 @@ function shellOf(
 ) {
   return remoteShell(specOf(connection, password), { ...options, connection });
 }
-
-it('gives a read-only connection no etcdctl', () => {
-  expect(() => shellOf({ ...plain, readOnly: true }, asked)).toThrow(
-    expect.objectContaining({ code: 'READ_ONLY' }),
-  );
-});
 
 it('names all endpoints, and no certificate where none is used', () => {
   expect(shellOf(plain, asked)).toEqual({

@@ -14,7 +14,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TestCa } from '../../test/support/etcd/certificates';
 import type { Secrets } from '../base/host/capabilities';
 import { silentLog } from '../base/log';
+import { openCredentials } from '../etcd/client/credentials';
 import { RemoteConnections } from './remotes';
+import { usualSettings } from '../../test/support/connection-draft';
 
 const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
 const draft: ConnectionDraft = {
@@ -25,7 +27,10 @@ const draft: ConnectionDraft = {
   password: 'wonder:land',
   tls,
   roundTripMs: 5000,
+  ...usualSettings,
 };
+
+const shown = { ...usualSettings, savedSecrets: [] };
 
 /** A store with trivial encryption, so that a test can see what went through it. */
 const weak: Secrets = {
@@ -71,7 +76,7 @@ describe('a connection', () => {
     expect(onDisk()).not.toContain('wonder:land');
     const again = open(weak);
     const { name, colour, endpoints, user, roundTripMs } = draft;
-    const kept = { id, name, colour, endpoints, user, tls, roundTripMs, hasPassword: true };
+    const kept = { ...shown, id, name, colour, endpoints, user, tls, roundTripMs, hasPassword: true };
     expect(again.state.value).toEqual({ connections: [kept], secretsKept: true, problem: null });
     expect((await again.shell(id, null)).env).toMatchObject({
       ETCDCTL_USER: 'alice',
@@ -102,7 +107,7 @@ describe('a connection', () => {
   });
 
   it('is tested with the slowest round trip that it says, before one was measured', () => {
-    expect(open(null).credentialsOf(null, draft).roundTripMs).toBe(5000);
+    expect(open(null).trialOf(null, draft).spec.roundTripMs).toBe(5000);
   });
 
   it('is not lost when another one on disk has the same ID', async () => {
@@ -155,7 +160,7 @@ describe('a connection', () => {
     const id = await open(weak).save(null, draft);
     const locked = { ...weak, decrypt: () => Promise.reject(new Error('locked')) };
     const again = open(locked);
-    const { tokens } = again.credentialsOf(id, { ...draft, password: null });
+    const { tokens } = openCredentials(again.trialOf(id, { ...draft, password: null }).spec);
     await expect(tokens.get(() => Promise.reject(new Error('not asked')))).rejects.toMatchObject({
       code: 'PASSWORD_MISSING',
       data: { user: 'alice' },
@@ -191,7 +196,7 @@ describe('a connection', () => {
   it('gives its spec to helpers, and leaves nothing behind, when it is unsaved', async () => {
     const remotes = open(weak);
     const user = { name: 'alice', password: 'typed' };
-    const spec = { endpoints: draft.endpoints, tls, user, readOnly: true, roundTripMs: 500 };
+    const spec = { endpoints: draft.endpoints, tls, user, access: 'read-only', roundTripMs: 500 } as const;
     const opened = remotes.open(spec);
     expect(await remotes.spec(opened.id)).toEqual(spec);
     await expect(remotes.save(opened.id, draft)).rejects.toMatchObject({ code: 'NOT_FOUND' });
@@ -214,7 +219,7 @@ describe('a connection', () => {
     expect(client.disposed).toBe(true);
     expect(remotes.has(first)).toBe(false);
     expect(open(null).state.value.connections.map(({ name }) => name)).toEqual(['Second']);
-    remotes.dispose();
+    await remotes.dispose();
   });
 
   it('is refused when its name is taken, also at the same time, or its certificate cannot be read', async () => {
@@ -258,7 +263,7 @@ function place(sample: string): void {
 
 it('connections that an older app saved are there in full, and stay so when one is changed', async () => {
   place('connections-v1.json');
-  const before = JSON.parse(onDisk()) as { connections: readonly { readonly colour: string }[] };
+  const before = JSON.parse(onDisk()) as { connections: readonly { colour: string; password: string | null }[] };
   const remotes = open(weak);
   const kept = { secretsKept: true, problem: null };
   expect(remotes.state.value).toEqual({
@@ -278,6 +283,7 @@ it('connections that an older app saved are there in full, and stay so when one 
           skipVerify: true,
         },
         roundTripMs: 2000,
+        ...shown,
         hasPassword: true,
       },
       {
@@ -288,6 +294,7 @@ it('connections that an older app saved are there in full, and stay so when one 
         user: null,
         tls,
         roundTripMs: 2000,
+        ...shown,
         hasPassword: false,
       },
       {
@@ -299,22 +306,25 @@ it('connections that an older app saved are there in full, and stay so when one 
         user: 'bob',
         tls,
         roundTripMs: 2000,
+        ...shown,
         hasPassword: false,
       },
     ],
   });
   const endpoints = ['http://127.0.0.1:2379'];
-  const more = { endpoints, user: null, password: null, tls, roundTripMs: 2000 };
+  const more = { ...usualSettings, endpoints, user: null, password: null, tls, roundTripMs: 2000 };
   const plain: ConnectionDraft = { name: 'plain', colour: 'red', ...more };
   await remotes.save('dc25f8a4-655e-43ea-8a02-e076dd8612e4', plain);
   // A field that came later has its usual value.
-  const connections = before.connections.map((each) => ({
+  const connections = before.connections.map(({ password, ...each }) => ({
     ...each,
+    ...usualSettings,
+    secrets: password === null ? {} : { 'etcd-password:alice': password },
     colour: each.colour === 'gold' ? 'cyan' : each.colour,
     roundTripMs: 2000,
   }));
-  expect(JSON.parse(onDisk())).toEqual({ version: 2, connections });
-  remotes.dispose();
+  expect(JSON.parse(onDisk())).toEqual({ version: 3, connections });
+  await remotes.dispose();
 });
 
 it('connections of a newer app are said to be that, none is shown or saved, and the file is left alone', async () => {
@@ -328,7 +338,7 @@ it('connections of a newer app are said to be that, none is shown or saved, and 
       return weak.encrypt(text);
     },
   });
-  const data = { path: join(folder, 'connections.json'), version: 99, known: 2 };
+  const data = { path: join(folder, 'connections.json'), version: 99, known: 3 };
   expect(remotes.state.value).toMatchObject({ connections: [], problem: { code: 'FILE_NEWER', data } });
   await expect(remotes.save(null, draft)).rejects.toMatchObject({ code: 'FILE_NEWER', data });
   expect(() => remotes.remove('fa2313be-296a-4bdf-a0a5-0ae8f8079b1d')).toThrow(
@@ -336,7 +346,7 @@ it('connections of a newer app are said to be that, none is shown or saved, and 
   );
   expect(sealed).toEqual([]);
   expect(remotes.state.value.connections).toEqual([]);
-  remotes.dispose();
+  await remotes.dispose();
   expect(onDisk()).toBe(before);
   expect(readdirSync(folder)).toEqual(['connections.json']);
 });

@@ -96,11 +96,6 @@ export class RemoteConnections implements Disposable {
     return this.#find(id) !== undefined;
   }
 
-  /** undefined when the connection does not exist. */
-  endpointsOf(id: string): string[] | undefined {
-    return this.#find(id)?.record.endpoints;
-  }
-
   /** Also of an unsaved connection; undefined when it does not exist. */
   recordOf(id: string): ConnectionRecord | undefined {
     return this.#find(id)?.record;

@@ -132,7 +132,7 @@ describe.each(transports)('connections over %s', (_name, serve) => {
   });
 
   it('a read-only spec lets no edit, workload or playground write', async () => {
-    const { connection, put, close } = await open({ readOnly: true });
+    const { connection, put, close } = await open({ access: 'read-only' });
     const load = { perSecond: 10, readPercent: 0, keys: 5, valueBytes: 64, clients: 1, minutes: 1, seed: 1 };
     const refusals = await Promise.all([
       thrown(put()),

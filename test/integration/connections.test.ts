@@ -8,7 +8,6 @@ import type { ConnectionDraft, EndpointReport } from '@shared/contract/connectio
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
-import { type Credentials, openCredentials } from '../../src-main/etcd/client/credentials';
 import { EndpointTest } from '../../src-main/connections/endpoint-test';
 import { RemoteConnections } from '../../src-main/connections/remotes';
 import type { Event } from '../../src-main/etcd/gen/mvcc_pb';
@@ -20,6 +19,7 @@ import { etcdFolders, startCluster, type TestCluster } from '../support/etcd/etc
 import { freePorts } from '../support/ports';
 import { TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/until';
+import { draftOf, noTls } from '../support/connection-draft';
 
 const run = promisify(execFile);
 let store = new DisposableStore();
@@ -32,13 +32,6 @@ afterEach(async () => {
   await store.dispose();
   store = new DisposableStore();
 });
-
-const noTls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-
-function draftOf(endpoints: readonly string[], more: Partial<ConnectionDraft> = {}): ConnectionDraft {
-  const draft = { colour: 'teal' as const, user: null, password: null, tls: noTls, roundTripMs: 2000 };
-  return { ...draft, name: `connection ${Math.random()}`, endpoints: [...endpoints], ...more };
-}
 
 function remotes(): RemoteConnections {
   return store.add(
@@ -54,25 +47,11 @@ function remotes(): RemoteConnections {
 
 /** The result of testing each endpoint of a draft. */
 async function tested(draft: ConnectionDraft, log = silentLog): Promise<EndpointReport['outcome'][]> {
-  const connections = remotes();
-  const credentials = () => connections.credentialsOf(null, draft);
-  const test = store.add(new EndpointTest(draft.endpoints, credentials, log));
+  const test = store.add(new EndpointTest(remotes().trialOf(null, draft), log));
   const { reports } = await until('the test is done', () => test.state.value.done && test.state.value);
   expect(reports.map(({ endpoint }) => endpoint)).toEqual(draft.endpoints);
   return reports.map(({ outcome }) => outcome);
 }
-
-it('a test prepares the certificates once for all its endpoints', () => {
-  const made: Credentials[] = [];
-  const credentials = (security?: Credentials['security']) => {
-    const next = openCredentials({ user: { name: 'a', password: 'b' }, tls: null, security });
-    made.push(next);
-    return next;
-  };
-  store.add(new EndpointTest(['http://127.0.0.1:1', 'http://127.0.0.1:2'], credentials, silentLog));
-  expect(new Set(made.map(({ security }) => security)).size).toBe(1);
-  expect(new Set(made.map(({ tokens }) => tokens)).size).toBe(2);
-});
 
 describe('three nodes elsewhere', () => {
   let cluster: TestCluster;
@@ -189,8 +168,8 @@ describe.each(etcdFolders())('etcd $version with users and certificates', ({ fol
   const user = { user: 'alice', password: 'wonder:land' };
 
   beforeAll(async () => {
-    ca = new TestCa(await mkdtemp(join(folder, 'ca-')));
-    const server = ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
+    ca = await TestCa.create(await mkdtemp(join(folder, 'ca-')));
+    const server = await ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'] });
     const [port = 0] = await freePorts(1);
     cluster = await startCluster({
       folder: etcd,
@@ -213,7 +192,7 @@ describe.each(etcdFolders())('etcd $version with users and certificates', ({ fol
       ['auth', 'enable'],
     ])
       await cluster.etcdctl(args);
-    const tls = { ...noTls, ca: ca.file, ...ca.issue('client', { name: 'nobody' }) };
+    const tls = { ...noTls, ca: ca.file, ...await ca.issue('client', { name: 'nobody' }) };
     secure = draftOf([`https://127.0.0.1:${port}`], { ...user, tls });
   });
   afterAll(() => cluster.dispose());

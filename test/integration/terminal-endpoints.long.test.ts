@@ -17,6 +17,7 @@ import { TcpProxy } from '../support/tcp-proxy';
 import { TerminalScreen } from '../support/terminal';
 import { until } from '../support/until';
 import { forTest, kept } from '../support/for-test';
+import { usualSettings } from '../support/connection-draft';
 
 /** Prints OK, or where etcdctl found nobody. */
 const PUT = 'etcdctl put foo ours --command-timeout=1s 2>&1 | grep -o "^OK\\|no-node-runs"';
@@ -163,7 +164,7 @@ it('a terminal whose endpoints lead to different clusters writes to none, also a
     }),
   );
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-  const draft = { name: 'both', colour: 'teal', user: null, password: null, tls, roundTripMs: 2000 } as const;
+  const draft = { ...usualSettings, name: 'both', colour: 'teal', user: null, password: null, tls, roundTripMs: 2000 } as const;
   const id = await remotes.save(null, { ...draft, endpoints: [...some.endpoints, ...other.endpoints] });
   const terminals = store.add(
     await Terminals.open({
@@ -209,7 +210,7 @@ it('a shell gets only one of two idle clusters with the same IDs, also after its
     new RemoteConnections({ dataFolder, secrets: null, intervalMs: () => 250, etcdctl, log: silentLog }),
   );
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-  const draft = {
+  const draft = { ...usualSettings,
     name: 'twins',
     colour: 'teal',
     user: null,

@@ -32,7 +32,7 @@ afterEach(() => void server.close());
 
 /** A user who would have to sign in first. */
 function credentials(readOnly: boolean): Credentials {
-  return { security: plainSecurity, tokens: new UserTokens('ann', 'secret'), readOnly };
+  return { security: plainSecurity, tokens: new UserTokens('ann', 'secret'), isReadOnly: () => readOnly };
 }
 
 it.each<readonly [string, string, (client: EtcdClient, channel: EtcdChannel) => Promise<unknown>]>([

@@ -204,7 +204,7 @@ it('a few keys are found in a large folder', async () => {
 });
 
 it('a read-only connection can plan but not apply', async () => {
-  const reader = await forTest(serveChanges(cluster.endpoints, { readOnly: true }));
+  const reader = await forTest(serveChanges(cluster.endpoints, { access: 'read-only' }));
   await put('ro/', { a: '1' });
   const plan = await reader.plan({ kind: 'delete', source: folder('ro/') });
   expect(plan.writing).toEqual({ kind: 'readOnly' });

@@ -26,6 +26,7 @@ import { TestCa } from '../../support/etcd/certificates';
 import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { freePorts } from '../../support/ports';
 import { until } from '../../support/until';
+import { Link } from '../../../src-main/connections/link';
 
 const open = new Set<{ dispose(): void }>();
 afterEach(() => {
@@ -327,16 +328,16 @@ it.each(etcdFolders())(
 
       // The name of a certificate that is no user's is named, and not taken for a missing permission.
       const endpoint = `https://127.0.0.1:${port}`;
-      const stranger = openCredentials({
-        user: null,
-        tls: { ...tls, ...(await ca.issue('node1', { name: 'node1' })) },
-      });
+      const strangers = { ...tls, ...(await ca.issue('node1', { name: 'node1' })) };
+      const stranger = openCredentials({ user: null, tls: strangers });
       const unknown = { code: 'CERTIFICATE_USER_UNKNOWN', data: { endpoint, user: 'node1' } };
       const other = new EtcdClient({ endpoints: [endpoint], credentials: stranger, log: silentLog });
       open.add(other);
       await expect(getKey(other, bytes('/bob'))).rejects.toMatchObject(unknown);
       await expect(put(other, { key: bytes('/bob'), value: bytes('1') })).rejects.toMatchObject(unknown);
-      const tested = new EndpointTest([endpoint], () => stranger, silentLog);
+      const services = { dataFolder: cluster.data, log: silentLog };
+      const link = new Link({ route: { kind: 'direct' }, tls: strangers }, () => Promise.resolve({}), services);
+      const tested = new EndpointTest({ spec: { endpoints: [endpoint], user: null, tls: strangers }, link }, silentLog);
       open.add(tested);
       await until('the test is done', () => tested.state.value.done);
       expect(tested.state.value.reports[0]?.outcome).toEqual({ kind: 'failed', failure: unknown });

@@ -23,7 +23,6 @@ import { EtcdChannel, type EtcdChannelOptions } from '../../../src-main/etcd/cli
 import { launchLookupsWith } from '../../../src-main/etcd/client/dials/lookups';
 import { ON_SESSION } from '../../../src-main/etcd/client/grpc-patches';
 import { GrpcConnection } from '../../../src-main/etcd/client/grpc-connection';
-import { direct } from '../../../src-main/etcd/route';
 import { openSecurity } from '../../../src-main/etcd/tls/security';
 import { bundleEngine } from '../../support/engine-process';
 import { LyingServer } from '../../support/etcd/lying-server';
@@ -131,7 +130,7 @@ it.each(['http', 'https'])(
   'limitDials: an %s dial that hangs is given up, and the next call dials again',
   async (scheme) => {
     const { address, sockets } = await hungServer();
-    const options = { security: openSecurity(), route: direct, readOnly: false, dialMs: 200, pingMs: 5000 };
+    const options = { security: openSecurity(), isReadOnly: () => false, namespace: new Uint8Array(), dialMs: 200, pingMs: 5000 };
     const wire = new GrpcConnection(`${scheme}://${address}`, options);
     onTestFinished(() => wire.dispose());
     const fields = { token: null, needsLeader: false, deadlineMs: 10_000, extendsDeadline: false };

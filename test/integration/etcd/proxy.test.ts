@@ -40,7 +40,7 @@ describe('while the environment names a proxy that is dead', () => {
 
   it('a local workload reaches etcd', async () => {
     const { endpoints } = cluster;
-    const credentials = openCredentials({ user: null, tls: null, route: new RunningNodes(endpoints).route });
+    const credentials = openCredentials({ user: null, tls: null, way: new RunningNodes(endpoints) });
     const client = new EtcdClient({ endpoints, credentials, log: silentLog });
     open.add(client);
     expect(await getKey(client, key)).toBeNull();

@@ -21,7 +21,7 @@ describe.each(etcdFolders())('a read-only connection to etcd $version with users
   let reader: EtcdClient;
 
   const credentials = (readOnly: boolean) =>
-    openCredentials({ user: { name: 'root', password: 'secret' }, tls: null, readOnly });
+    openCredentials({ user: { name: 'root', password: 'secret' }, tls: null, isReadOnly: () => readOnly });
   const clientOf = (readOnly: boolean) => {
     const { endpoints } = cluster;
     const client = new EtcdClient({ endpoints, credentials: credentials(readOnly), log: silentLog });

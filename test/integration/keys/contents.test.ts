@@ -33,7 +33,7 @@ it.for(withV2.slice(-1))('a v2 store of etcd $version is recognised over a slow 
   const spec = { endpoints: [proxy.url], user: null, tls: null, roundTripMs: 4000 };
   const client = new EtcdClient({ ...spec, credentials: openCredentials(spec), log: silentLog });
   onTestFinished(() => client.dispose());
-  expect(await storeKind(client, () => Promise.resolve(spec), new AbortController().signal)).toBe('v2');
+  expect(await storeKind(client, new AbortController().signal)).toBe('v2');
 });
 
 describe.each(etcdFolders())('the contents of etcd $version', ({ folder }) => {

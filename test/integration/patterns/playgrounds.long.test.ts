@@ -13,6 +13,7 @@ import { freePorts } from '../../support/ports';
 import { until } from '../../support/until';
 import { inTurn } from '../drills/built-in';
 import { changesOf } from '../../support/keys/writer';
+import { usualSettings } from '../../support/connection-draft';
 
 // Each playground goes through a crashed, a paused and a cut-off client, and the loss of etcd's leader.
 vi.setConfig({ testTimeout: 180_000 });
@@ -220,7 +221,7 @@ describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd
   it('sign in as the connection does now', async () => {
     const cluster = await startCluster({ folder: etcd.folder, size: 1 });
     onTestFinished(() => cluster.dispose());
-    const draft = {
+    const draft = { ...usualSettings,
       name: 'a',
       colour: 'teal' as const,
       endpoints: [...cluster.endpoints],

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { systemTls } from '../../../src-main/etcd/tls/security';
+import { openSecurity, systemTls } from '../../../src-main/etcd/tls/security';
 import { hasV2Keys } from '../../../src-main/keys/contents/v2-store';
 import { TestCa } from '../../support/etcd/certificates';
 
@@ -26,5 +26,5 @@ it.each([
   onTestFinished(() => void server.close());
   const endpoints = [`https://127.0.0.1:${(server.address() as AddressInfo).port}`];
   const tls = { ...systemTls, ca: ca.file, serverName };
-  expect(await hasV2Keys({ endpoints, user: null, tls }, 30_000, new AbortController().signal)).toBe(isRead);
+  expect(await hasV2Keys({ endpoints, reach: { security: openSecurity(tls) } }, 30_000, new AbortController().signal)).toBe(isRead);
 });

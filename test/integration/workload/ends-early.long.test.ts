@@ -13,6 +13,7 @@ import { etcdFolders, planCluster, startCluster } from '../../support/etcd/etcd'
 import { encoded, type Lie, LyingServer } from '../../support/etcd/lying-server';
 import { allNodes, nodeOf, plan as clusterPlan } from '../../support/local-clusters';
 import { until } from '../../support/until';
+import { usualSettings } from '../../support/connection-draft';
 
 const plan = {
   perSecond: 50,
@@ -25,7 +26,7 @@ const plan = {
   endpoints: null,
 };
 const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-const draft = {
+const draft = { ...usualSettings,
   name: 'prod',
   colour: 'teal',
   user: null,

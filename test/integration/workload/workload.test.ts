@@ -47,7 +47,7 @@ const plan: WorkloadPlan = {
 };
 
 async function workloadOn({ endpoints }: TestCluster, { readOnly = false, helpers = launcher } = {}) {
-  const credentials = openCredentials({ user: null, tls: null, readOnly });
+  const credentials = openCredentials({ user: null, tls: null, isReadOnly: () => readOnly });
   const client = store.add(new EtcdClient({ endpoints, credentials, log: silentLog }));
   const target = () => Promise.resolve({ endpoints, user: null, tls: null });
   return workloadWith({ client: () => client, target, launcher: helpers });

@@ -23,7 +23,7 @@ import { launcher } from '../launcher';
 import { until } from '../until';
 import { other } from './requests';
 
-interface Options extends Partial<Pick<ConnectionSpec, 'user' | 'readOnly'>> {
+interface Options extends Partial<Pick<ConnectionSpec, 'user' | 'access'>> {
   /** The data folder; a temporary one by default. */
   readonly folder?: string;
   readonly budget?: Budget;
@@ -37,18 +37,18 @@ export type ServedChanges = Awaited<ReturnType<typeof serveChanges>>;
 export async function serveChanges(endpoints: readonly string[], options: Options = {}) {
   const {
     user = null,
-    readOnly = false,
+    access = 'read-write',
     folder = mkdtempSync(join(tmpdir(), 'quorate-test-changes-')),
   } = options;
   const client = new EtcdClient({
     endpoints,
     log,
-    credentials: openCredentials({ user, tls: null, readOnly }),
+    credentials: openCredentials({ user, tls: null, access }),
   });
   const otherClient = new EtcdClient({ endpoints: options.others ?? [], log });
   const connections = {
     client: (ref: ConnectionRef) => (ref.kind === 'remote' && ref.id === other.id ? otherClient : client),
-    spec: () => Promise.resolve({ endpoints, tls: null, user, readOnly }),
+    spec: () => Promise.resolve({ endpoints, tls: null, user, access }),
   };
   const [jobs, commands] = [new Jobs({ log }), new CommandLog()];
   const journal = new Journal(join(folder, 'changes'), log, options.budget);

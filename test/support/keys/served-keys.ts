@@ -22,7 +22,7 @@ export function serveKeys(endpoints: readonly string[], log = silentLog) {
   const reader = new EtcdClient({
     endpoints,
     log,
-    credentials: openCredentials({ user: null, tls: null, readOnly: true }),
+    credentials: openCredentials({ user: null, tls: null, access: 'read-only' }),
   });
   const clientOf = (ref: ConnectionRef) =>
     ref.kind === 'remote' && ref.id === readOnly.id ? reader : client;

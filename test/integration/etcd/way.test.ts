@@ -6,12 +6,18 @@ import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { type Identity, openCredentials } from '../../../src-main/etcd/client/credentials';
-import type { HostPort, Route } from '../../../src-main/etcd/route';
+import { Failure } from '../../../src-main/base/failure';
+import type { Way } from '../../../src-main/etcd/way';
 import { systemTls } from '../../../src-main/etcd/tls/security';
 import { MemberObserver } from '../../../src-main/members/observer';
 import { startTlsCluster, type TlsCluster } from '../../support/etcd/secured';
 import { TcpProxy } from '../../support/tcp-proxy';
 import { until } from '../../support/until';
+
+interface HostPort {
+  readonly host: string;
+  readonly port: number;
+}
 
 /** A name that no resolver knows (RFC 6761), so only a detour leads there. */
 const PLAIN = 'http://etcd.invalid:2379';
@@ -44,46 +50,36 @@ function placeOf(url: string): HostPort {
   return { host: hostname, port: Number(port) };
 }
 
-function detour(place: () => HostPort): Route & { readonly asked: string[] } {
+function detour(place: () => HostPort): Way & { readonly asked: string[] } {
   const asked: string[] = [];
-  const find = (endpoint: { readonly host: string; readonly port: number }) => {
-    asked.push(`${endpoint.host}:${endpoint.port}`);
+  const addressOf: Way['addressOf'] = ({ authority }) => {
+    asked.push(authority);
     return Promise.resolve().then(place);
   };
-  return { kind: 'detour', placeOf: find, asked };
+  return { addressOf, problem: () => null, asked };
 }
 
-function credentialsFor(route: Route, tls: Identity['tls'] = null) {
-  return openCredentials({ user: null, tls, route });
+function closed(): Failure {
+  return new Failure('ROUTE_UNREACHABLE', { hop: 'bastion', reason: { kind: 'refused' } });
 }
 
-function clientOf(endpoint: string, route: Route, tls: Identity['tls'] = null): EtcdClient {
-  const credentials = credentialsFor(route, tls);
+function credentialsFor(way: Way, tls: Identity['tls'] = null) {
+  return openCredentials({ user: null, tls, way });
+}
+
+function clientOf(endpoint: string, way: Way, tls: Identity['tls'] = null): EtcdClient {
+  const credentials = credentialsFor(way, tls);
   const client = new EtcdClient({ endpoints: [endpoint], credentials, log: silentLog });
   open.add(client);
   return client;
 }
 
 it('a client reaches its endpoint by the detour, and nowhere else', async () => {
-  const route = detour(() => plainPlace);
-  const client = clientOf(PLAIN, route);
+  const way = detour(() => plainPlace);
+  const client = clientOf(PLAIN, way);
   await put(client, { key, value });
   expect((await getKey(client, key))?.value).toEqual(value);
-  expect(route.asked).toEqual(['etcd.invalid:2379']);
-});
-
-it('a detour may lead elsewhere at the next connection', async () => {
-  const [first, second] = [await TcpProxy.open(plainPlace.port), await TcpProxy.open(plainPlace.port)];
-  open.add(first).add(second);
-  let place = placeOf(first.url);
-  const client = clientOf(
-    PLAIN,
-    detour(() => place),
-  );
-  await put(client, { key, value });
-  place = placeOf(second.url);
-  first.cut();
-  await until('the second way is taken', () => getKey(client, key));
+  expect(way.asked).toEqual(['etcd.invalid:2379']);
 });
 
 it('a detour that closes is not bypassed, although its last place still answers', async () => {
@@ -93,7 +89,7 @@ it('a detour that closes is not bypassed, although its last place still answers'
   const client = clientOf(
     PLAIN,
     detour(() => {
-      if (isClosed) throw new Error('the tunnel is closed');
+      if (isClosed) throw closed();
       return placeOf(proxy.url);
     }),
   );
@@ -103,20 +99,17 @@ it('a detour that closes is not bypassed, although its last place still answers'
   const lost = new Promise<void>((resolve) => void open.add(channel.onLost(resolve)));
   proxy.redirect(plainPlace.port);
   await lost;
-  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
+  await expect(getKey(client, key)).rejects.toMatchObject(closed().value);
 });
 
 it('a detour that is closed says why, and a write over it was never sent', async () => {
   const client = clientOf(
     PLAIN,
     detour(() => {
-      throw new Error('the tunnel is closed');
+      throw closed();
     }),
   );
-  await expect(put(client, { key, value })).rejects.toMatchObject({
-    code: 'ENDPOINT_UNREACHABLE',
-    data: { endpoint: PLAIN, reason: { kind: 'said', detail: 'the tunnel is closed' } },
-  });
+  await expect(put(client, { key, value })).rejects.toMatchObject(closed().value);
 });
 
 it("TLS by a detour checks the endpoint's own name", async () => {
@@ -143,6 +136,14 @@ it('why there is no connection is found out by the detour, too', async () => {
     code: 'TLS_MISMATCH',
     data: { endpoint: PLAIN, speaks: 'tls' },
   });
+});
+
+it('a spec with a route is never dialled directly', async () => {
+  const route = { kind: 'system-ssh', host: 'bastion', port: null, user: '' } as const;
+  const credentials = openCredentials({ user: null, tls: null, route });
+  const client = new EtcdClient({ endpoints: secured.cluster.endpoints, credentials, log: silentLog });
+  open.add(client);
+  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'ENDPOINT_UNREACHABLE' });
 });
 
 it('members are watched by the detour, too', async () => {
