@@ -1,0 +1,12 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { getKey } from '../../../src-main/etcd/calls/kv';
+import { draftOf, noTls } from '../../support/connection-draft';
+import { TestCa } from '../../support/etcd/certificates';
+import { etcdFolders, startCluster, type TestCluster } from '../../support/etcd/etcd';
+import { forTest } from '../../support/for-test';
+import { routedConnections } from '../../support/routed';
+import { TestSshd } from '../../support/routes/sshd';
+import { SocketProxy } from '../../support/socket-proxy';
