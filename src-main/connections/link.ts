@@ -9,7 +9,8 @@ import { isEncryptedKey, readCertificates } from '../etcd/tls/certificates';
 import { LateSecurity } from '../etcd/tls/late-security';
 import { openSecurity, type Security } from '../etcd/tls/security';
 import type { Way } from '../etcd/way';
-import type { OpenRoute, RouteServices } from '../routes/route';
+import type { OpenRoute, RouteServices } from '../routes/carrier/route';
+import { openRoute } from '../routes/open-route';
 import { readPreset } from './preset';
 import type { ConnectionRecord } from './records';
 
@@ -39,14 +40,18 @@ export class Link implements Disposable {
     this.#services = services;
     if (settings.route.kind === 'direct') return;
     this.way = {
-      addressOf: async ({ address }) => (await this.#openRoute()).localEnd(address),
+      addressOf: async ({ address }) => (await this.#routeNow()).localEnd(address),
       problem: ({ address }) => this.#route?.problem(address) ?? null,
     };
   }
 
-  /** Whether a new link might get further to these endpoints, because this one does not repeat what was refused. */
-  isStuck(endpoints: readonly string[]): boolean {
-    return this.#hasFailed || endpoints.every((endpoint) => this.way?.problem(dialTarget(endpoint)));
+  /**
+   * Whether a new link might get further to these endpoints. This one does not repeat what was refused, and reads a preset only
+   * once. `areFailing` says that no endpoint takes calls.
+   */
+  isStuck(endpoints: readonly string[], areFailing: boolean): boolean {
+    if (this.#hasFailed || (areFailing && this.#preset !== null)) return true;
+    return endpoints.every((endpoint) => this.way?.problem(dialTarget(endpoint)));
   }
 
   /** Whether the files of the TLS settings are not enough for another program: they are elsewhere, or the key is encrypted. */
@@ -81,7 +86,7 @@ export class Link implements Disposable {
   /** The hops on the way to an endpoint; none for a direct connection. */
   async hops(endpoint: string): Promise<HopReport[]> {
     if (!this.way) return [];
-    return (await this.#openRoute()).hops(dialTarget(endpoint).address, this.#ended.signal);
+    return (await this.#routeNow()).hops(dialTarget(endpoint).address, this.#ended.signal);
   }
 
   async dispose(): Promise<void> {
@@ -93,14 +98,12 @@ export class Link implements Disposable {
     return (this.#secrets ??= this.#getSecrets());
   }
 
-  async #openRoute(): Promise<OpenRoute> {
+  async #routeNow(): Promise<OpenRoute> {
     const { route } = this.#settings;
     if (route.kind === 'direct') throw new Failure('ROUTE_NEEDS_SSH', {});
     const secrets = await this.#openSecrets();
     if (this.#ended.signal.aborted) throw new Failure('CANCELLED', { action: 'connect' });
-    if (!this.#route)
-      throw new Failure('ROUTE_UNREACHABLE', { hop: route.kind, reason: { kind: 'no-route-to-host' } }); // PENDING
-    return this.#route;
+    return (this.#route ??= openRoute(route, secrets, this.#services));
   }
 
   /** A function that reads the certificates, anew where they are files. */
@@ -109,7 +112,7 @@ export class Link implements Disposable {
     const secrets = await this.#openSecrets();
     const { preset } = tls;
     if (!preset) return () => readCertificates(tls, secrets[CLIENT_KEY_PASSPHRASE]);
-    const opened = await this.#openRoute();
+    const opened = await this.#routeNow();
     this.#preset ??= readPreset(preset, opened, secrets[sudoSecretName(route)], this.#ended.signal).then(
       (read) => {
         this.#hasFailed = false;

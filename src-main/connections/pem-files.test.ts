@@ -57,7 +57,9 @@ describe('PEM files that were handed in', () => {
       const server = { host: 'bastion', port: null, user: '', signIn: 'key', keyFile: path } as const;
       return { tls: { ...tls, key: path }, route: { kind: 'ssh' as const, server, jumps: [server] } };
     };
-    expect(files.located(settingsWith(join('/former/certificates', basename(key))))).toEqual(settingsWith(key));
+    expect(files.located(settingsWith(join('/former/certificates', basename(key))))).toEqual(
+      settingsWith(key),
+    );
   });
 
   it('are kept for their user only, in one folder whatever their name, until no connection uses them', () => {

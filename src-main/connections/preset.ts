@@ -4,7 +4,7 @@ import type { Certificates, TlsOptions } from '@shared/contract/connections';
 import { presetCommand, presetFiles } from '@shared/contract/kubernetes-presets';
 import { truncated } from '../base/bytes/truncate';
 import { Failure } from '../base/failure';
-import type { OpenRoute } from '../routes/route';
+import type { OpenRoute } from '../routes/carrier/route';
 
 /** The exit code of a shell or of `env` when there is no such program. */
 const NOT_FOUND = 127;

@@ -26,6 +26,8 @@ export interface ConnectionShell {
   readonly timeoutMs?: number;
   /** The only endpoints that may get the password in `env`; absent without a user. */
   readonly signsInAt?: readonly string[];
+  /** Whoever reaches the endpoints in `env` has the connection's route and certificate, so they are credentials. */
+  readonly endpointsSignIn?: boolean;
   /** What the user should know about it. */
   readonly notes: readonly EtcdctlNote[];
   /** What its prompt shows: the connection and its colour's number in `connectionColours`. */
@@ -42,6 +44,8 @@ export interface RemoteShellOptions {
   readonly version: string | null;
   /** The members as last seen. */
   readonly rows: readonly MemberRow[];
+  /** Whether the engine does TLS for etcdctl: see `ShellEnds`. */
+  readonly isRelayed?: boolean;
 }
 
 /**
@@ -51,14 +55,14 @@ export interface RemoteShellOptions {
  */
 export function remoteShell(
   spec: ConnectionSpec<string | null>,
-  { connection: { name, colour }, member, etcdctl, version, rows }: RemoteShellOptions,
+  { connection: { name, colour }, member, etcdctl, version, rows, isRelayed = false }: RemoteShellOptions,
 ): ConnectionShell {
   const { endpoints, user, roundTripMs = ROUND_TRIP_MS.usual } = spec;
   const tls = spec.tls ?? systemTls;
-  const secure = endpoints.some(hasTls);
+  const secure = !isRelayed && endpoints.some(hasTls);
   // etcdctl uses the first endpoint's scheme for all of them, which would send the password to an https one in the clear.
   const wanted = endpointsOf(endpoints, member, rows);
-  const fits = (endpoint: string) => hasTls(endpoint) === wanted.some(hasTls);
+  const fits = (endpoint: string) => isRelayed || hasTls(endpoint) === wanted.some(hasTls);
   const env = {
     ...(needsApiVersion(etcdctl) && { ETCDCTL_API: '3' }),
     ETCDCTL_ENDPOINTS: wanted.filter(fits).join(','),

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { isMisconfigured } from '@shared/contract/base/refusals';
 import { specOf } from '@shared/contract/connection-spec';
 import type { MembersState } from '@shared/contract/members';
 import { isFailure } from '../base/failure';
@@ -14,6 +15,7 @@ import type { Link } from './link';
 import { ObservedMembers } from './observed-members';
 import type { ConnectionRecord } from './records';
 import type { ConnectionNow } from './remote-shell';
+import { ShellEnds } from './shell-ends';
 
 export interface RemoteOptions {
   /** Gets the password of the record's user when it is needed. */
@@ -34,6 +36,7 @@ export class Remote implements Disposable {
   readonly #traffic = new Traffic();
   readonly #now: LiveValue<ConnectionNow>;
   #link: Link;
+  #shellEnds: ShellEnds | null = null;
   #client: EtcdClient | null = null;
   #members: ObservedMembers | null = null;
   #renewals: Disposable | null = null;
@@ -89,6 +92,14 @@ export class Remote implements Disposable {
     return this.#link;
   }
 
+  /** The sockets for etcdctl; null when it reaches the endpoints by itself. They end when the route or the TLS settings change. */
+  get shellEnds(): ShellEnds | null {
+    // etcdctl would verify the name of a socket's file.
+    const hasTlsSocket = this.record.endpoints.some((endpoint) => endpoint.startsWith('unixs:'));
+    if (!this.#link.way && !this.#link.holdsKey && !hasTlsSocket) return null;
+    return (this.#shellEnds ??= new ShellEnds(() => this.client.reach));
+  }
+
   get record(): ConnectionRecord {
     return this.#now.value.record;
   }
@@ -132,11 +143,12 @@ export class Remote implements Disposable {
       formerSpares: spares.length > 0 ? spares : formerSpares,
     };
     const oldLink = this.#link;
-    if (
-      hasNewSecrets ||
-      oldLink.isStuck(before.endpoints) ||
-      !isDeepStrictEqual(linkOf(before), linkOf(record))
-    ) {
+    const isOtherLink = !isDeepStrictEqual(linkOf(before), linkOf(record));
+    if (isOtherLink) {
+      void this.#shellEnds?.dispose();
+      this.#shellEnds = null;
+    }
+    if (hasNewSecrets || oldLink.isStuck(before.endpoints, this.#areAllFailing) || isOtherLink) {
       this.#link = this.#options.link(record);
       void oldLink.dispose();
     }
@@ -150,6 +162,11 @@ export class Remote implements Disposable {
     if (!isSame || mayLeadElsewhere) this.#reconnect(mayLeadElsewhere);
   }
 
+  get #areAllFailing(): boolean {
+    const rows = this.seen?.rows ?? [];
+    return rows.length > 0 && rows.every(({ failure }) => failure !== null && isMisconfigured(failure.code));
+  }
+
   /** Signing in as another user does not choose between different clusters, so it keeps what is known about the endpoints. */
   #reconnect(mayLeadElsewhere = false): void {
     const { endpoints } = this.record;
@@ -160,11 +177,11 @@ export class Remote implements Disposable {
     this.#members?.reconnect({ endpoints, credentials: this.#credentials() });
   }
 
-  dispose(): Promise<void> {
+  async dispose(): Promise<void> {
     void this.#renewals?.dispose();
     this.#client?.dispose();
     this.#members?.dispose();
-    return this.#link.dispose();
+    await Promise.all([this.#shellEnds?.dispose(), this.#link.dispose()]);
   }
 
   #credentials(): Credentials {

@@ -263,7 +263,9 @@ function place(sample: string): void {
 
 it('connections that an older app saved are there in full, and stay so when one is changed', async () => {
   place('connections-v1.json');
-  const before = JSON.parse(onDisk()) as { connections: readonly { colour: string; password: string | null }[] };
+  const before = JSON.parse(onDisk()) as {
+    connections: readonly { colour: string; password: string | null }[];
+  };
   const remotes = open(weak);
   const kept = { secretsKept: true, problem: null };
   expect(remotes.state.value).toEqual({

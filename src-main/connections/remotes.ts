@@ -16,7 +16,7 @@ import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { EtcdClient } from '../etcd/client/client';
 import { pemOf } from '../etcd/tls/pem';
-import type { RouteServices } from '../routes/route';
+import type { RouteServices } from '../routes/carrier/route';
 import { checkCertificates, only, readDraft } from './draft';
 import type { Trial } from './endpoint-test';
 import { Link } from './link';
@@ -179,21 +179,23 @@ export class RemoteConnections implements Disposable {
   /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member. */
   async shell(id: string, member: string | null): Promise<ConnectionShell> {
     const remote = this.#get(id);
-    const { record, seen } = remote;
+    const { record, seen, shellEnds } = remote;
     const password = record.user === null ? null : await this.#password(record).catch(() => null);
     const rows = seen?.rows ?? [];
     const version = clusterVersion(rows);
     const etcdctl = await this.#etcdctl(version);
-    const tls = this.#pemFiles.inPem(record.tls);
+    const tls = shellEnds ? record.tls : this.#pemFiles.inPem(record.tls);
     const shell = remoteShell(specOf({ ...record, tls }, password), {
       connection: record,
       member,
       etcdctl,
       version,
       rows,
+      isRelayed: shellEnds !== null,
     });
     const hasSeveral = shell.env['ETCDCTL_ENDPOINTS']?.includes(',');
-    return following(shell, record, hasSeveral ? remote.polled : remote.now);
+    const followed = following(shell, record, hasSeveral ? remote.polled : remote.now);
+    return shellEnds ? shellEnds.serve(followed, record.endpoints) : followed;
   }
 
   /** Creates a connection (`id` null) or changes one; returns its ID. For errors see the contract. */

@@ -62,7 +62,8 @@ it.each([
 ])('a saved secret that is %s', async (_, change, savedSecrets) => {
   const remotes = open();
   await remotes.save(await remotes.save(null, proxied), { ...proxied, ...change });
-  for (const { state } of [remotes, open()]) expect(state.value.connections).toMatchObject([{ savedSecrets }]);
+  for (const { state } of [remotes, open()])
+    expect(state.value.connections).toMatchObject([{ savedSecrets }]);
 });
 
 it.each([
@@ -106,7 +107,10 @@ it.each(['pkcs8', 'sec1'] as const)('an encrypted %s key needs its passphrase', 
   const encryption = { format: 'pem', type, cipher: 'aes-256-cbc', passphrase: 'right' } as const;
   writeFileSync(files.key, createPrivateKey(readFileSync(files.key)).export(encryption));
   const draft = draftOf(['https://127.0.0.1:1'], { tls: { ...noTls, ...files } });
-  const refused = (kind: string) => ({ code: 'CERTIFICATE_UNREADABLE', data: { part: 'key', reason: { kind } } });
+  const refused = (kind: string) => ({
+    code: 'CERTIFICATE_UNREADABLE',
+    data: { part: 'key', reason: { kind } },
+  });
   const remotes = open();
   const id = await remotes.save(null, draft);
   await expect(remotes.spec(id)).rejects.toMatchObject(refused('encrypted'));

@@ -1,5 +1,6 @@
 import { status as Status } from '@grpc/grpc-js';
 import type { ConnectionReason, Damage } from '@shared/contract/base/reasons';
+import { reasonOfSystemError } from '../base/connection-reason';
 import { errorText, Failure, isFailure } from '../base/failure';
 import { truncated } from '../base/bytes/truncate';
 import { MalformedMessage } from './fields';
@@ -135,25 +136,12 @@ export function neverConnected(details: string): boolean {
   return /waiting for (?:LB pick|name resolution)/i.test(details);
 }
 
-/** The reasons behind Node's connection errors. */
-const problems: ReadonlyMap<string, ConnectionReason> = new Map([
-  ['ECONNREFUSED', { kind: 'refused' }],
-  // A Unix socket that does not exist.
-  ['ENOENT', { kind: 'refused' }],
-  ['ECONNRESET', { kind: 'lost' }],
-  ['EPIPE', { kind: 'lost' }],
-  ['ETIMEDOUT', { kind: 'timed-out' }],
-  ['EHOSTUNREACH', { kind: 'no-route-to-host' }],
-  ['ENETUNREACH', { kind: 'no-route-to-network' }],
-  ['ENOTFOUND', { kind: 'host-not-found' }],
-  ['EAI_AGAIN', { kind: 'host-not-found-now' }],
-]);
-
 /** Why there is no connection; where that is unknown, the shortest part of gRPC's text that says it. */
 function connectionProblem(details: string): ConnectionReason {
-  const code = /\b(E[A-Z_]{3,})\b/.exec(details)?.[1];
-  const known = code === undefined ? undefined : problems.get(code);
+  const known = reasonOfSystemError(details);
   if (known !== undefined) return known;
+  // A Unix socket that does not exist.
+  if (/\bENOENT\b/.test(details)) return { kind: 'refused' };
   if (/Name resolution failed/i.test(details)) return { kind: 'host-not-found' };
   if (/Connection dropped|socket closed|Connection closed|Channel closed/i.test(details))
     return { kind: 'lost' };

@@ -19,7 +19,7 @@ export function reasonText(failure: FailureValue): string | null {
   if (failure.code === 'PACKAGE_FAILED') return packageText(failure.data.reason);
   if (failure.code === 'KEY_FILE_DAMAGED') return t(`reasons.damage.${failure.data.reason}`);
   if (failure.code === 'FORMAT_CANNOT_HOLD') return t(`reasons.unfit.${failure.data.reason}`);
-  if (failure.code === 'ENDPOINT_UNREACHABLE') {
+  if (failure.code === 'ENDPOINT_UNREACHABLE' || failure.code === 'ROUTE_UNREACHABLE') {
     const { reason } = failure.data;
     return t(`reasons.connection.${reason.kind}`, plain(reason));
   }

@@ -192,7 +192,7 @@ describe.each(etcdFolders())('etcd $version with users and certificates', ({ fol
       ['auth', 'enable'],
     ])
       await cluster.etcdctl(args);
-    const tls = { ...noTls, ca: ca.file, ...await ca.issue('client', { name: 'nobody' }) };
+    const tls = { ...noTls, ca: ca.file, ...(await ca.issue('client', { name: 'nobody' })) };
     secure = draftOf([`https://127.0.0.1:${port}`], { ...user, tls });
   });
   afterAll(() => cluster.dispose());

@@ -164,7 +164,15 @@ it('a terminal whose endpoints lead to different clusters writes to none, also a
     }),
   );
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-  const draft = { ...usualSettings, name: 'both', colour: 'teal', user: null, password: null, tls, roundTripMs: 2000 } as const;
+  const draft = {
+    ...usualSettings,
+    name: 'both',
+    colour: 'teal',
+    user: null,
+    password: null,
+    tls,
+    roundTripMs: 2000,
+  } as const;
   const id = await remotes.save(null, { ...draft, endpoints: [...some.endpoints, ...other.endpoints] });
   const terminals = store.add(
     await Terminals.open({
@@ -210,7 +218,8 @@ it('a shell gets only one of two idle clusters with the same IDs, also after its
     new RemoteConnections({ dataFolder, secrets: null, intervalMs: () => 250, etcdctl, log: silentLog }),
   );
   const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-  const draft = { ...usualSettings,
+  const draft = {
+    ...usualSettings,
     name: 'twins',
     colour: 'teal',
     user: null,

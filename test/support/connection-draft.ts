@@ -8,5 +8,11 @@ export const usualSettings = { access: 'read-write', namespace: '', route: { kin
 /** A draft of a direct connection without a user, under a name of its own. */
 export function draftOf(endpoints: readonly string[], more: Partial<ConnectionDraft> = {}): ConnectionDraft {
   const draft = { colour: 'teal' as const, user: null, password: null, tls: noTls, roundTripMs: 2000 };
-  return { ...draft, ...usualSettings, name: `connection ${Math.random()}`, endpoints: [...endpoints], ...more };
+  return {
+    ...draft,
+    ...usualSettings,
+    name: `connection ${Math.random()}`,
+    endpoints: [...endpoints],
+    ...more,
+  };
 }

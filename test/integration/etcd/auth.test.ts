@@ -336,8 +336,15 @@ it.each(etcdFolders())(
       await expect(getKey(other, bytes('/bob'))).rejects.toMatchObject(unknown);
       await expect(put(other, { key: bytes('/bob'), value: bytes('1') })).rejects.toMatchObject(unknown);
       const services = { dataFolder: cluster.data, log: silentLog };
-      const link = new Link({ route: { kind: 'direct' }, tls: strangers }, () => Promise.resolve({}), services);
-      const tested = new EndpointTest({ spec: { endpoints: [endpoint], user: null, tls: strangers }, link }, silentLog);
+      const link = new Link(
+        { route: { kind: 'direct' }, tls: strangers },
+        () => Promise.resolve({}),
+        services,
+      );
+      const tested = new EndpointTest(
+        { spec: { endpoints: [endpoint], user: null, tls: strangers }, link },
+        silentLog,
+      );
       open.add(tested);
       await until('the test is done', () => tested.state.value.done);
       expect(tested.state.value.reports[0]?.outcome).toEqual({ kind: 'failed', failure: unknown });

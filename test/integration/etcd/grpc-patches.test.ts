@@ -130,7 +130,13 @@ it.each(['http', 'https'])(
   'limitDials: an %s dial that hangs is given up, and the next call dials again',
   async (scheme) => {
     const { address, sockets } = await hungServer();
-    const options = { security: openSecurity(), isReadOnly: () => false, namespace: new Uint8Array(), dialMs: 200, pingMs: 5000 };
+    const options = {
+      security: openSecurity(),
+      isReadOnly: () => false,
+      namespace: new Uint8Array(),
+      dialMs: 200,
+      pingMs: 5000,
+    };
     const wire = new GrpcConnection(`${scheme}://${address}`, options);
     onTestFinished(() => wire.dispose());
     const fields = { token: null, needsLeader: false, deadlineMs: 10_000, extendsDeadline: false };

@@ -221,7 +221,8 @@ describe.each(etcdFolders().filter(isLast))('the clients of a playground on etcd
   it('sign in as the connection does now', async () => {
     const cluster = await startCluster({ folder: etcd.folder, size: 1 });
     onTestFinished(() => cluster.dispose());
-    const draft = { ...usualSettings,
+    const draft = {
+      ...usualSettings,
       name: 'a',
       colour: 'teal' as const,
       endpoints: [...cluster.endpoints],

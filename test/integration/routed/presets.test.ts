@@ -1,4 +1,12 @@
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sudoSecretName } from '@shared/contract/connection-secrets';
@@ -50,7 +58,8 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 beforeEach(() => {
-  for (const name of ['calls', 'password', 'root']) rmSync(join(folder, name), { recursive: true, force: true });
+  for (const name of ['calls', 'password', 'root'])
+    rmSync(join(folder, name), { recursive: true, force: true });
 });
 
 function install(kind: KubernetesKind): void {
@@ -75,19 +84,22 @@ function preset(kind: KubernetesKind, sudoAgreed = true): ConnectionDraft {
 
 const refused = (kind: string) => ({ code: 'PRESET_FAILED', data: { reason: { kind } } });
 
-it.each(['kubeadm', 'k3s', 'rke2'] as const)('%s: three files are read once, into memory, to read keys', async (kind) => {
-  install(kind);
-  const connections = routedConnections(node);
-  const { endpoints, tls, route } = preset(kind);
-  const { id } = kept(connections.remotes.open({ endpoints, tls, route, user: null }));
-  const client = connections.remotes.client(id);
-  expect(await getKey(client, key)).not.toBeNull();
-  await expect(put(client, { key, value: key })).rejects.toMatchObject({ code: 'READ_ONLY' });
-  expect(await connections.etcdctl(id, ['get', '/registry/a'])).toContain('pod');
-  const [path, ...names] = layouts[kind];
-  expect(calls()).toEqual([`-n tail -n +1 ${names.map((name) => `${path}/${name}`).join(' ')}`]);
-  expect(connections.traces()).not.toContain('BEGIN');
-});
+it.each(['kubeadm', 'k3s', 'rke2'] as const)(
+  '%s: three files are read once, into memory, to read keys',
+  async (kind) => {
+    install(kind);
+    const connections = routedConnections(node);
+    const { endpoints, tls, route } = preset(kind);
+    const { id } = kept(connections.remotes.open({ endpoints, tls, route, user: null }));
+    const client = connections.remotes.client(id);
+    expect(await getKey(client, key)).not.toBeNull();
+    await expect(put(client, { key, value: key })).rejects.toMatchObject({ code: 'READ_ONLY' });
+    expect(await connections.etcdctl(id, ['get', '/registry/a'])).toContain('pod');
+    const [path, ...names] = layouts[kind];
+    expect(calls()).toEqual([`-n tail -n +1 ${names.map((name) => `${path}/${name}`).join(' ')}`]);
+    expect(connections.traces()).not.toContain('BEGIN');
+  },
+);
 
 it('nothing runs on the host before the user has agreed', async () => {
   install('kubeadm');
@@ -118,6 +130,10 @@ it('sudo gets its password on its input, and a wrong one only once', async () =>
   expect(calls()).toHaveLength(2);
   await save('open sesame');
   expect(await read()).not.toBeNull();
-  expect((await connections.tested(draft, id)).certificates.map(({ role }) => role)).toEqual(['client', 'ca', 'server']);
+  expect((await connections.tested(draft, id)).certificates.map(({ role }) => role)).toEqual([
+    'client',
+    'ca',
+    'server',
+  ]);
   expect(connections.traces() + calls().join()).not.toContain('sesame');
 });

@@ -8,6 +8,7 @@ import { silentLog } from '../../../src-main/base/log';
 import { getKey, put } from '../../../src-main/etcd/calls/kv';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { openCredentials } from '../../../src-main/etcd/client/credentials';
+import type { Event } from '../../../src-main/etcd/gen/mvcc_pb';
 import { WatchSession } from '../../../src-main/etcd/watch/watch';
 import { draftOf, noTls } from '../../support/connection-draft';
 import { etcdFolders } from '../../support/etcd/etcd';
@@ -70,8 +71,15 @@ it('a watch misses nothing when its tunnel is killed, and the members say why th
   const members = remotes.members(id).state;
   kept(members.onChange(() => undefined));
   const seen: string[] = [];
-  const { header } = await put(remotes.client(id), { key: bytes('watched'), value: bytes('0') });
-  WATCH
+  const listener = {
+    events: (events: readonly Event[]) =>
+      void seen.push(...events.map(({ kv }) => Buffer.from(kv?.value ?? []).toString())),
+    gap: () => void seen.push('gap'),
+    uncertain: () => undefined,
+    wentBack: () => void seen.push('went back'),
+  };
+  const watch = kept(new WatchSession(remotes.client(id), { key: bytes('watched') }, listener, silentLog));
+  await until('the watch is open', () => watch.state.value.kind === 'open');
   await secured.cluster.etcdctl(['put', 'watched', '1']);
   await until('the first change arrives', () => seen.length === 1);
 
@@ -91,7 +99,9 @@ it('a watch misses nothing when its tunnel is killed, and the members say why th
 
 it('a helper reaches the cluster with its spec alone', async () => {
   const { remotes } = routedConnections(jump, server);
-  const { endpoints, ...identity } = structuredClone(await remotes.spec(await remotes.save(null, throughSsh())));
+  const { endpoints, ...identity } = structuredClone(
+    await remotes.spec(await remotes.save(null, throughSsh())),
+  );
   const client = kept(new EtcdClient({ endpoints, credentials: openCredentials(identity), log: silentLog }));
   expect((await getKey(client, bytes('greeting')))?.value).toEqual(bytes('hello'));
 });
@@ -104,7 +114,10 @@ it.for(etcdFolders())('etcdctl $version follows the route', async (etcd) => {
 
 it('neither the client nor etcdctl accepts a certificate for another name than the endpoint’s', async () => {
   const connections = routedConnections(jump, server);
-  const id = await connections.remotes.save(null, throughSsh(secured.endpoint.replace('127.0.0.1', 'localhost')));
+  const id = await connections.remotes.save(
+    null,
+    throughSsh(secured.endpoint.replace('127.0.0.1', 'localhost')),
+  );
   await expect(getKey(connections.remotes.client(id), bytes('greeting'))).rejects.toMatchObject({
     code: 'CERTIFICATE_OTHER_NAME',
     data: { asked: 'localhost' },
@@ -117,12 +130,18 @@ it('an encrypted key serves the client and etcdctl, and is never written decrypt
   const encryption = { format: 'pem', type: 'pkcs8', cipher: 'aes-256-cbc', passphrase: 'sesame' } as const;
   writeFileSync(key, createPrivateKey(readFileSync(secured.client.key)).export(encryption));
   const { tls } = throughSsh();
-  const draft = draftOf([secured.endpoint], { tls: { ...tls, key }, secrets: { [CLIENT_KEY_PASSPHRASE]: 'sesame' } });
+  const draft = draftOf([secured.endpoint], {
+    tls: { ...tls, key },
+    secrets: { [CLIENT_KEY_PASSPHRASE]: 'sesame' },
+  });
   const connections = routedConnections();
   const id = await connections.remotes.save(null, draft);
   expect(await getKey(connections.remotes.client(id), bytes('greeting'))).not.toBeNull();
   expect(await connections.etcdctl(id, ['get', 'greeting'])).toContain('hello');
   const shell = await connections.remotes.shell(id, null);
-  expect(shell).toMatchObject({ endpointsSignIn: true, notes: expect.arrayContaining([{ kind: 'throughEngine' }]) as [] });
+  expect(shell).toMatchObject({
+    endpointsSignIn: true,
+    notes: expect.arrayContaining([{ kind: 'throughEngine' }]) as [],
+  });
   expect(connections.traces() + JSON.stringify(shell.env)).not.toMatch(/PRIVATE KEY|sesame|ETCDCTL_KEY/);
 });

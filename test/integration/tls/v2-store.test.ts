@@ -26,5 +26,11 @@ it.each([
   onTestFinished(() => void server.close());
   const endpoints = [`https://127.0.0.1:${(server.address() as AddressInfo).port}`];
   const tls = { ...systemTls, ca: ca.file, serverName };
-  expect(await hasV2Keys({ endpoints, reach: { security: openSecurity(tls) } }, 30_000, new AbortController().signal)).toBe(isRead);
+  expect(
+    await hasV2Keys(
+      { endpoints, reach: { security: openSecurity(tls) } },
+      30_000,
+      new AbortController().signal,
+    ),
+  ).toBe(isRead);
 });

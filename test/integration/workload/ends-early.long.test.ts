@@ -26,7 +26,8 @@ const plan = {
   endpoints: null,
 };
 const tls = { ca: null, certificate: null, key: null, serverName: null, skipVerify: false };
-const draft = { ...usualSettings,
+const draft = {
+  ...usualSettings,
   name: 'prod',
   colour: 'teal',
   user: null,
