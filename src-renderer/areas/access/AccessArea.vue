@@ -1,14 +1,25 @@
 <script setup lang="ts">
+import { UsersRound } from '@lucide/vue';
+import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
-import { engine } from '../../rpc/engine';
-import { useLive } from '../../rpc/live';
-import UiFailure from '../../ui/UiFailure.vue';
+import FirstConnection from '../../members/FirstConnection.vue';
+import UiEmpty from '../../ui/UiEmpty.vue';
+import AccessBrowser from './AccessBrowser.vue';
 
-/** What the area shows. */
-const { state, error } = useLive((signal) => engine.access.watch({}, { signal }));
+/** The users and roles of the connection that the window shows. */
+const shown = useConnection();
 </script>
 
 <template>
-  <UiFailure v-if="error" class="m-3" :error="error" />
-  <p v-else-if="state" class="p-3">{{ t('access.since', { since: state.since }) }}</p>
+  <AccessBrowser v-if="shown.ref" :key="JSON.stringify(shown.ref)" :connection="shown.ref" />
+  <UiEmpty
+    v-else-if="shown.ready"
+    :icon="UsersRound"
+    :title="t('access.empty.noCluster')"
+    :text="t('access.empty.noClusterText')"
+  >
+    <template #actions>
+      <FirstConnection />
+    </template>
+  </UiEmpty>
 </template>

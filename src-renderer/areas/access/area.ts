@@ -1,8 +1,17 @@
-import { Square } from '@lucide/vue';
+import { UsersRound } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
 import type { Area } from '../../navigation/area';
-import AccessArea from './AccessArea.vue';
 
 export const accessArea: Area = {
   id: 'access',
-  view: { place: 'rail', title: 'access.title', icon: Square, component: AccessArea },
+  view: {
+    place: 'rail',
+    title: 'access.title',
+    icon: UsersRound,
+    component: defineAsyncComponent(() => import('./AccessArea.vue')),
+  },
+  keyAccess: {
+    holders: defineAsyncComponent(() => import('./dialogs/HoldersDialog.vue')),
+    service: defineAsyncComponent(() => import('./dialogs/ServiceDialog.vue')),
+  },
 };
