@@ -78,7 +78,7 @@ export function accessArea({ connections, remotes, clusters, commands }: Needs, 
   const signInOf =
     (connection: ConnectionRef): SignIn =>
     async (login) => {
-      if (connection.kind === 'local') await clusters.setUser(connection.cluster, login);
+      if (connection.kind === 'local') clusters.setUser(connection.cluster, login);
       else await remotes.signIn(connection.id, login);
     };
 

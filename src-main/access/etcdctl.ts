@@ -1,8 +1,8 @@
 import { bytesEqual, prefixEnd } from '@shared/bytes';
 import type { Permission } from '@shared/contract/access';
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf } from '@shared/key-ranges';
 import type { EtcdctlCommand } from '../base/etcdctl/recorder';
-import { endOf } from '../etcd/ranges';
 
 /* The etcdctl commands of permissions. */
 

@@ -1,7 +1,7 @@
 import { bytesEqual } from '@shared/bytes';
 import { type Permission, ROOT } from '@shared/contract/access';
+import { isSameRange } from '@shared/key-ranges';
 import { Failure } from '../base/failure';
-import { isSameRange } from '../etcd/calls/grants';
 import { rolePermissions } from '../etcd/calls/roles';
 import type { Edits, Login } from './edits';
 

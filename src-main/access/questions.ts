@@ -6,7 +6,7 @@ import {
   ROOT,
 } from '@shared/contract/access';
 import type { KeyRange } from '@shared/contract/keys';
-import { isSameRange } from '../etcd/calls/grants';
+import { isSameRange } from '@shared/key-ranges';
 import { rangesOutOf } from '../etcd/namespace/ranges';
 import { type Grants, mergeRanges, permittedIn, within } from '../etcd/ranges';
 

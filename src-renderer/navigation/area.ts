@@ -35,6 +35,11 @@ export interface Area {
   readonly leaseField?: Component;
   /** Counts a lease down in other areas. Its prop `lease` is the ID in hex. */
   readonly leaseTime?: Component;
+  /**
+   * Dialogs about a `path` of the key tree: who may use it (a key, unless it `isFolder`), and a new user for it. They also take
+   * `v-model:open` and the `connection`.
+   */
+  readonly keyAccess?: { readonly holders: Component; readonly service: Component };
   /** What the area adds to the view of every cluster. */
   readonly ofCluster?: {
     /** Renders nothing when there is nothing to show. */

@@ -6,7 +6,7 @@ import { keyValue } from './keys';
 import { etcdctlNote } from './terminal';
 
 /** The area of the window where an action was done. */
-export const commandAreas = ['members', 'keys', 'watch', 'leases'] as const;
+export const commandAreas = ['members', 'keys', 'watch', 'leases', 'access'] as const;
 export const commandArea = v.picklist(commandAreas);
 export type CommandArea = v.InferOutput<typeof commandArea>;
 

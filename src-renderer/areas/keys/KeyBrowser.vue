@@ -24,6 +24,7 @@ import { useSearches } from './search/queries/search';
 import { provideSelection } from './selection/selection';
 import SelectionBar from './selection/SelectionBar.vue';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
+import { providePermissions } from './tree/permission-marks';
 import { useKeyActions } from './actions/key-actions';
 import { DEFAULT_WIDTH, useTreeWidth } from './tree/tree-width';
 import { ALL_KEYS, type KeySubject } from './view/subject';
@@ -33,6 +34,7 @@ import type { KeysView, Selection } from './view/view';
 const { connection, view } = defineProps<{ connection: ConnectionRef; view: KeysView }>();
 const actions = useKeyActions();
 providePreviews(connection);
+providePermissions(connection, () => view.delimiters.value);
 const search = useSearches().of(connection).state;
 const { width, min, max } = useTreeWidth();
 const panel = useTemplateRef<{

@@ -149,6 +149,7 @@ export default {
     ofAny: 'Who can read a key?',
     ofKey: 'Who can read this key?',
     ofKeys: 'Who can read these keys?',
+    command: 'Who can read this key or folder?',
     anyone: 'Anyone can, because authentication is off.',
     nobody: 'No role of any user allows reading or writing here.',
     through: 'role {roles} | roles {roles}',
@@ -171,5 +172,6 @@ export default {
     show: 'Show permissions',
     role: { read: '{role} reads', write: '{role} writes', readwrite: '{role} reads and writes' },
     roles: '{n} roles',
+    text: 'Permissions: {roles}',
   },
 };

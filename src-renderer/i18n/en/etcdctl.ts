@@ -3,7 +3,7 @@ export default {
   list: 'What you did, as etcdctl commands',
   toolbar: 'etcdctl log filter',
   area: 'Area',
-  areas: { all: 'All', members: 'Cluster', keys: 'Keys', watch: 'Watch', leases: 'Leases' },
+  areas: { all: 'All', members: 'Cluster', keys: 'Keys', watch: 'Watch', leases: 'Leases', access: 'Access' },
   column: { time: 'Time', result: 'Result', area: 'Area', command: 'Command' },
   allConnections: 'All connections',
   allConnectionsHint: 'Shows the commands for every connection',

@@ -1,6 +1,6 @@
 import { bytesEqual, fromText, prefixEnd, toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
-import { compareKeys } from '@shared/key-ranges';
+import { isBefore } from '@shared/key-ranges';
 import { t } from '../../../i18n/text';
 
 export const rangeKinds = ['key', 'prefix', 'range'] as const;
@@ -38,7 +38,7 @@ export function readRange(form: RangeForm): ReadRange {
   if (form.kind === 'key') return { ok: true, range: { key, rangeEnd: last.bytes } };
   if (form.kind === 'prefix') return { ok: true, range: { key, rangeEnd: prefixEnd(first.bytes) } };
   if (form.end === '') return { ok: true, range: { key, rangeEnd: ZERO } };
-  if (compareKeys(key, last.bytes) >= 0) return { ok: false, field: 'end', mistake: t('access.range.endTooEarly') };
+  if (!isBefore(key, last.bytes)) return { ok: false, field: 'end', mistake: t('access.range.endTooEarly') };
   return { ok: true, range: { key, rangeEnd: last.bytes } };
 }
 

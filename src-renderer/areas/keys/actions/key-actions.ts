@@ -23,6 +23,7 @@ import { defineAsyncComponent } from 'vue';
 import { t } from '../../../i18n/text';
 import { type Actions, useActions } from '../../../actions/use-actions';
 import { isSameConnection } from '../../../connection/choice';
+import { toWriteIn, toWriteKey } from '../../../connection/needs';
 import { openPlace } from '../../../navigation/open-place';
 import { engine } from '../../../rpc/engine';
 import { showToast } from '../../../ui/overlays/toast';
@@ -33,6 +34,7 @@ import { useFileActions } from '../files/file-actions';
 import { useHistoryActions } from '../history/history-actions';
 import { useTxnActions } from '../txn/txn-actions';
 import { useFindActions } from '../search/queries/bookmarks';
+import { useKeyAccessActions } from './access-actions';
 import { copyKey, copyPrefix } from './copy';
 import { copyKeyAs } from './copy-as';
 import { prefixOf, tooLong } from '../view/paths';
@@ -41,6 +43,9 @@ import { isFolder, isKey, type KeyAction, type KeySubject, SECTIONS } from '../v
 
 const CopyKeys = defineAsyncComponent(() => import('../move/CopyKeys.vue'));
 const MoveKeys = defineAsyncComponent(() => import('../move/MoveKeys.vue'));
+
+const onKey = ({ path }: KeySubject) => toWriteKey(path);
+const inFolder = ({ path }: KeySubject) => toWriteIn(path);
 
 /** Actions that only some places offer for a path: the tree expands folders, an open key can be reloaded. */
 export interface KeyAbilities {
@@ -116,6 +121,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       icon: Pencil,
       shortcut: 'F4',
       writes: true,
+      needs: onKey,
       applies: isKey,
     }),
     {
@@ -126,6 +132,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       icon: TextCursorInput,
       shortcut: 'F2',
       writes: true,
+      needs: (subject) => (isFolder(subject) ? inFolder(subject) : onKey(subject)),
       disabledReason: (subject) => (subject.exists || isFolder(subject) ? null : t('keys.key.isGone')),
       run: askMove,
     },
@@ -136,6 +143,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       command: t('keys.command.newKey'),
       icon: Plus,
       writes: true,
+      needs: (subject) => toWriteIn(isFolder(subject) ? subject.path : undefined),
       run: ({ path }) =>
         (keys.asking = { about: 'create', prefix: prefixOf(path, delimiters()), copied: null }),
     },
@@ -146,6 +154,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       command: t('keys.command.duplicate'),
       icon: CopyPlus,
       writes: true,
+      needs: () => toWriteIn(),
       applies: isKey,
       disabledReason: ({ exists }) => (exists ? null : t('keys.key.isGone')),
       run: ({ path }) =>
@@ -185,6 +194,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       command: t('keys.command.changeLease'),
       icon: Timer,
       writes: true,
+      needs: onKey,
       applies: isKey,
       disabledReason: ({ path, exists }) => {
         if (!exists) return t('keys.key.isGone');
@@ -200,6 +210,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       command: t('subtree.command'),
       icon: Pencil,
       writes: true,
+      needs: inFolder,
       applies: isFolder,
       run: ({ path }) => (keys.asking = { about: 'subtree', prefix: path }),
     },
@@ -241,6 +252,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
     ...useFileActions(),
     ...useCompareActions(),
     ...useTxnActions(),
+    ...useKeyAccessActions(),
     ...useFindActions(),
     ...where(abilities.reveal, {
       id: 'reveal',
@@ -276,6 +288,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       command: t('keys.command.remove'),
       icon: Trash2,
       writes: true,
+      needs: onKey,
       destroys: true,
       applies: isKey,
       disabledReason: ({ exists }) => (exists ? null : t('keys.key.isGone')),
@@ -288,6 +301,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       command: t('keys.command.removeFolder'),
       icon: FolderX,
       writes: true,
+      needs: inFolder,
       destroys: true,
       applies: isFolder,
       run: ({ path }) => (keys.asking = { about: 'removeFolder', prefix: path }),

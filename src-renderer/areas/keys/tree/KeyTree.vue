@@ -12,6 +12,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import UiContextMenu from '../../../ui/overlays/UiContextMenu.vue';
 import { useCursor } from './cursor';
 import KeyTreeRow from './KeyTreeRow.vue';
+import { usePermissions } from './permission-marks';
 import { usePreviews } from '../preview/previews';
 import { useKeyActions } from '../actions/key-actions';
 import { usePickedRows } from '../selection/picked-rows';
@@ -37,6 +38,7 @@ const emit = defineEmits<{
 }>();
 const keys = useKeys();
 const previewOf = usePreviews();
+const permissionsOf = usePermissions();
 const list = useTemplateRef<{ readonly reveal: (index: number) => void; readonly $el: unknown }>('list');
 const cursor = useCursor(tree, view.cursor);
 const picked = usePickedRows(tree, { view, active: () => cursor.active.value });
@@ -74,6 +76,7 @@ function attributes(index: number): Record<string, string | number | boolean | u
   return {
     'aria-level': row.depth + 1,
     'aria-label': t(label[row.kind], named, row.count),
+    'aria-description': permissionsOf(row)?.text,
     'aria-expanded': row.kind === 'key' ? undefined : row.expanded,
     'aria-current': isOpen(row) || undefined,
     title: path,
@@ -240,6 +243,7 @@ defineExpose({ focus, reveal });
         <KeyTreeRow
           :row="tree.row(index)"
           :preview="previewOf(tree.peek(index))"
+          :permissions="permissionsOf(tree.peek(index))"
           :open="isOpen(tree.peek(index))"
           :unsaved="isUnsaved(tree.peek(index))"
           :search="view.typed.value"

@@ -202,13 +202,13 @@ defineExpose({
         :text="t('keys.empty.noKeysText')"
       >
         <template v-if="!stopped" #actions>
-          <UiButton variant="primary" :disabled="createRefusal !== null" @click="emit('create')">{{
+          <UiButton variant="primary" :refusal="createRefusal" @click="emit('create')">{{
             t('keys.empty.first')
           }}</UiButton>
-          <UiButton :disabled="createRefusal !== null" :busy="sample.busy.value" @click="putSample">{{
+          <UiButton :refusal="createRefusal" :busy="sample.busy.value" @click="putSample">{{
             t('keys.empty.sample')
           }}</UiButton>
-          <UiButton :disabled="createRefusal !== null" @click="ofAll.run('import', ALL_KEYS)">{{
+          <UiButton :refusal="createRefusal" @click="ofAll.run('import', ALL_KEYS)">{{
             t('keys.empty.import')
           }}</UiButton>
         </template>

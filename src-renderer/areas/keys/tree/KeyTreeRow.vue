@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ChevronRight, Folder, FolderKey, FolderOpen, KeyRound } from '@lucide/vue';
+import { ChevronRight, Folder, FolderKey, FolderOpen, KeyRound, UsersRound } from '@lucide/vue';
 import { toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import { endingOf } from '@shared/delimiters';
@@ -9,12 +9,14 @@ import KeyText from '../../../values/KeyText.vue';
 import MarkedText from '../../../words/MarkedText.vue';
 import { formatNumber } from '../../../words/format';
 import { labelOf } from '../view/paths';
+import type { RowPermissions } from './permission-marks';
 import { shownEnding } from './tree-row';
 
 /** A row of the tree; undefined while it loads. The tree item around it describes it to assistive technology. */
 const {
   row,
   preview = '',
+  permissions = null,
   open,
   unsaved,
   search,
@@ -24,6 +26,7 @@ const {
   row: TreeRow | undefined;
   /** What it shows of the value. */
   preview?: string;
+  permissions?: RowPermissions | null;
   /** Whether it is shown beside the tree. */
   open: boolean;
   /** Whether it has an unsaved edit. */
@@ -104,6 +107,15 @@ const icon = computed(() => {
       <span v-if="row.kind !== 'key'" class="ml-2 text-2xs text-ink-faint">{{
         formatNumber(row.count)
       }}</span>
+      <span
+        v-if="permissions"
+        class="ml-2 flex shrink-0 items-center gap-1 rounded-sm border border-line px-1 text-2xs text-ink-muted"
+        :data-hint="permissions.text"
+        title=""
+      >
+        <UsersRound class="size-2.5 shrink-0" aria-hidden="true" />
+        <span class="max-w-28 truncate">{{ permissions.label }}</span>
+      </span>
       <span
         v-if="unsaved"
         class="ml-2 size-1.5 shrink-0 rounded-full bg-warn"

@@ -20,6 +20,7 @@ import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiSearchInput from '../../../ui/form/UiSearchInput.vue';
 import DelimiterMenu from './DelimiterMenu.vue';
+import { permissionsMenuItem } from './permission-marks';
 import { previewMenu } from '../preview/previews';
 import type { KeysView } from '../view/view';
 
@@ -130,6 +131,7 @@ const items = computed<readonly MenuItem[]>(() => [
   { kind: 'item', id: 'reload', label: t('keys.toolbar.reload'), icon: RefreshCw, run: () => emit('reload') },
   { kind: 'separator' },
   ...previewMenu(),
+  permissionsMenuItem(),
 ]);
 
 defineExpose({

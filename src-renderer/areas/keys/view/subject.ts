@@ -22,6 +22,7 @@ export const SECTIONS = [
   'history',
   'files',
   'copy',
+  'access',
   'find',
   'folder',
   'reload',
