@@ -30,7 +30,14 @@ const HOST_MATTERS = [
 
 /** Tests of what etcd's versions do differently. CI repeats them on each version; the long run repeats all. */
 const VERSION_MATTERS = [
-  ...['access/permissions', 'access/own-access', 'local-etcd-versions', 'logs', 'raft/lost-leader', 'recovery/recovery'],
+  ...[
+    'access/permissions',
+    'access/own-access',
+    'local-etcd-versions',
+    'logs',
+    'raft/lost-leader',
+    'recovery/recovery',
+  ],
   ...['etcd/services', 'etcd/streams', 'etcd/alarms', 'etcd/dropped-flags', 'keys/listing'],
 ].map(testFile('test/integration'));
 

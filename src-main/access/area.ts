@@ -84,7 +84,8 @@ export function accessArea({ connections, remotes, clusters, commands }: Needs, 
 
   /** A service dials the endpoints as the user typed them, and has no use for a file of this machine unless it runs here. */
   async function addressOf(connection: ConnectionRef) {
-    if (connection.kind === 'remote') return { endpoints: remotes.endpointsOf(connection.id) ?? [], ca: null };
+    if (connection.kind === 'remote')
+      return { endpoints: remotes.endpointsOf(connection.id) ?? [], ca: null };
     const { endpoints, tls } = await connections.specOfAll(connection);
     return { endpoints, ca: tls?.ca ?? null };
   }
@@ -106,21 +107,34 @@ export function accessArea({ connections, remotes, clusters, commands }: Needs, 
       answer(connection, (accounts) => permittedTo(accounts, user), signal),
     ),
     marks: os.marks.handler(({ input: { connection }, signal }) => {
-      const { state, held } = follow(connection, connections.client(connection).user === null ? null : LOOK_MS.tree);
+      const { state, held } = follow(
+        connection,
+        connections.client(connection).user === null ? null : LOOK_MS.tree,
+      );
       const marks = derived(state, ({ accounts }) => (accounts ? marksOf(accounts) : []));
       return serveLive(marks, signal, held);
     }),
-    addUser: os.addUser.handler(({ input, signal }) => edit(input, signal, (edits) => addUserWithRoles(edits, input))),
-    deleteUser: os.deleteUser.handler(({ input, signal }) => edit(input, signal, (edits) => deleteUser(edits, input.user))),
+    addUser: os.addUser.handler(({ input, signal }) =>
+      edit(input, signal, (edits) => addUserWithRoles(edits, input)),
+    ),
+    deleteUser: os.deleteUser.handler(({ input, signal }) =>
+      edit(input, signal, (edits) => deleteUser(edits, input.user)),
+    ),
     setPassword: os.setPassword.handler(({ input: { user: name, password, ...at }, signal }) =>
       edit(at, signal, (edits) => setPassword(edits, { name, password }, signInOf(at.connection))),
     ),
     grantRole: os.grantRole.handler(({ input, signal }) =>
       edit(input, signal, (edits) => edits.grantRole(input.user, input.role)),
     ),
-    revokeRole: os.revokeRole.handler(({ input, signal }) => edit(input, signal, (edits) => revokeRole(edits, input))),
-    addRole: os.addRole.handler(({ input, signal }) => edit(input, signal, (edits) => edits.addRole(input.role))),
-    deleteRole: os.deleteRole.handler(({ input, signal }) => edit(input, signal, (edits) => edits.deleteRole(input.role))),
+    revokeRole: os.revokeRole.handler(({ input, signal }) =>
+      edit(input, signal, (edits) => revokeRole(edits, input)),
+    ),
+    addRole: os.addRole.handler(({ input, signal }) =>
+      edit(input, signal, (edits) => edits.addRole(input.role)),
+    ),
+    deleteRole: os.deleteRole.handler(({ input, signal }) =>
+      edit(input, signal, (edits) => edits.deleteRole(input.role)),
+    ),
     grantPermission: os.grantPermission.handler(({ input, signal }) =>
       edit(input, signal, (edits) => replacePermission(edits, input.role, input.permission)),
     ),
@@ -136,7 +150,9 @@ export function accessArea({ connections, remotes, clusters, commands }: Needs, 
     enableAuth: os.enableAuth.handler(({ input, signal }) =>
       edit(input, signal, (edits) => enableAuth(edits, input.rootPassword, signInOf(input.connection))),
     ),
-    disableAuth: os.disableAuth.handler(({ input, signal }) => edit(input, signal, (edits) => edits.disableAuth())),
+    disableAuth: os.disableAuth.handler(({ input, signal }) =>
+      edit(input, signal, (edits) => edits.disableAuth()),
+    ),
   };
   return {
     router,

@@ -86,7 +86,11 @@ export class Edits {
   async addUser(name: string, password: string | null): Promise<void> {
     if ((await users.listUsers(this.#client)).includes(name)) throw new Failure('USER_EXISTS', { name });
     this.touched.users.add(name);
-    const command = { words: ['user', 'add'], flags: password === null ? ['--no-password'] : [], args: [name] };
+    const command = {
+      words: ['user', 'add'],
+      flags: password === null ? ['--no-password'] : [],
+      args: [name],
+    };
     const adding = this.#write(command, (client, options) =>
       password === null
         ? users.addCertificateUser(client, name, options)

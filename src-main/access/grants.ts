@@ -10,7 +10,9 @@ import type { Edits, Login } from './edits';
  * that has another end, etcd keeps the old permission beside the new one, so the old one is revoked first.
  */
 export async function replacePermission(edits: Edits, role: string, permission: Permission): Promise<void> {
-  const alike = (await rolePermissions(edits.client, role)).filter(({ key }) => bytesEqual(key, permission.key));
+  const alike = (await rolePermissions(edits.client, role)).filter(({ key }) =>
+    bytesEqual(key, permission.key),
+  );
   if (alike.length > 1 && alike.some((each) => isSameRange(each, permission)))
     await edits.revokePermission(role, permission);
   await edits.grantPermission(role, permission);
@@ -28,7 +30,11 @@ export function addUserWithRoles(
 }
 
 /** Makes a role with one permission and a user who has it, both of one name, or nothing. */
-export async function addService(edits: Edits, { name, password }: Login, permission: Permission): Promise<void> {
+export async function addService(
+  edits: Edits,
+  { name, password }: Login,
+  permission: Permission,
+): Promise<void> {
   // etcd knows this role even if nobody added it, and the service would be allowed everything.
   if (name === ROOT) throw new Failure('ROLE_EXISTS', { name });
   await edits.allOrNothing(async () => {

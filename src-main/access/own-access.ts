@@ -21,7 +21,11 @@ export async function deleteUser(edits: Edits, name: string): Promise<void> {
 
 export async function revokeRole(
   edits: Edits,
-  { user, role, givesUpRoot }: { readonly user: string; readonly role: string; readonly givesUpRoot: boolean },
+  {
+    user,
+    role,
+    givesUpRoot,
+  }: { readonly user: string; readonly role: string; readonly givesUpRoot: boolean },
 ): Promise<void> {
   if (role === ROOT && !givesUpRoot && (await dependsOn(edits, user)))
     throw new Failure('OWN_ROOT_ROLE', { name: user });
@@ -85,7 +89,9 @@ export async function enableAuth(edits: Edits, rootPassword: string | null, sign
 async function prepareRoot(edits: Edits, login: Login | null): Promise<Login> {
   if (!(await listRoles(edits.client)).includes(ROOT)) await edits.addRole(ROOT);
   const isNew = login !== null && !(await listUsers(edits.client)).includes(ROOT);
-  const standby = isNew ? login : { name: `quorate-${randomBytes(4).toString('hex')}`, password: newPassword() };
+  const standby = isNew
+    ? login
+    : { name: `quorate-${randomBytes(4).toString('hex')}`, password: newPassword() };
   await edits.addUser(standby.name, standby.password);
   await edits.grantRole(standby.name, ROOT);
   if (!isNew) await edits.grantRole(ROOT, ROOT);

@@ -52,7 +52,10 @@ export async function readAgain(
   // etcd takes a deleted role from its users.
   const left = new Set(roles.map(({ name }) => name));
   const deleted = new Set(known.roles.map(({ name }) => name).filter((name) => !left.has(name)));
-  const withoutDeleted = (user: User) => ({ ...user, roles: user.roles.filter((role) => !deleted.has(role)) });
+  const withoutDeleted = (user: User) => ({
+    ...user,
+    roles: user.roles.filter((role) => !deleted.has(role)),
+  });
   return { isComplete: known.isComplete, users: users.map(withoutDeleted), roles };
 }
 
@@ -61,7 +64,9 @@ function replaced<T extends { readonly name: string }>(
   names: ReadonlySet<string>,
   read: readonly T[],
 ): T[] {
-  return [...known.filter(({ name }) => !names.has(name)), ...read].sort((a, b) => (a.name < b.name ? -1 : 1));
+  return [...known.filter(({ name }) => !names.has(name)), ...read].sort((a, b) =>
+    a.name < b.name ? -1 : 1,
+  );
 }
 
 function readUsers(client: EtcdClient, names: readonly string[], cancel: AbortSignal): Promise<User[]> {

@@ -1,7 +1,8 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf } from '@shared/key-ranges';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { endOf, mergeRanges, permittedIn } from './ranges';
+import { mergeRanges, permittedIn } from './ranges';
 
 /** Keys of one byte each, so that every key can be tried. */
 const keys = Array.from({ length: 12 }, (_, at) => Uint8Array.of(at + 1));

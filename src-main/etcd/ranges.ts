@@ -1,5 +1,6 @@
 import type { PermittedRange } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf } from '@shared/key-ranges';
 
 /** The ranges that a user's roles grant, as `mergeRanges` makes them. */
 export interface Grants {
@@ -89,19 +90,6 @@ function isBefore(key: Uint8Array, end: Uint8Array | null): boolean {
 function earlier(some: Uint8Array | null, other: Uint8Array | null): Uint8Array | null {
   if (some === null || other === null) return some ?? other;
   return Buffer.compare(some, other) < 0 ? some : other;
-}
-
-/** The first bytes after all keys of a range; null when it goes to the last key. */
-export function endOf({ key, rangeEnd }: KeyRange): Uint8Array | null {
-  if (rangeEnd.length === 0) return nextKey(key);
-  return rangeEnd.length === 1 && rangeEnd[0] === 0 ? null : rangeEnd;
-}
-
-/** The first bytes after a key. */
-export function nextKey(key: Uint8Array): Uint8Array {
-  const next = new Uint8Array(key.length + 1);
-  next.set(key);
-  return next;
 }
 
 function rangeEndOf(key: Uint8Array, end: Uint8Array | null): Uint8Array {

@@ -1,6 +1,6 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf } from '@shared/key-ranges';
 import type { LiveKeys } from './index/live-keys';
-import { endOf } from '../etcd/ranges';
 import { linkedAbort } from '../etcd/signals';
 import { Reconcile } from './reconcile';
 import { EventLoopYielder } from '../base/scheduling/slices';

@@ -1,9 +1,9 @@
 import type { Counted, KeyFolder, KeyRange, PrefixRemovalScope } from '@shared/contract/keys';
+import { nextKey } from '@shared/key-ranges';
 import { Failure } from '../base/failure';
 import { MalformedMessage } from '../etcd/fields';
 import type { RangeResponse } from '../etcd/gen/kv_pb';
 import { expectedClusterOf } from '../etcd/expected-cluster';
-import { nextKey } from '../etcd/ranges';
 import { fewerThan, isSmallestPage, isTooLarge, nextLimit, unreadable } from '../etcd/calls/key-pages';
 import { type Compare, deleteOperation, range, unchangedSince } from '../etcd/calls/kv';
 import { checkedSince } from '../etcd/calls/went-back';

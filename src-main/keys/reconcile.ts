@@ -1,7 +1,7 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf } from '@shared/key-ranges';
 import type { KeyRun } from '../base/bytes/key-run';
 import type { LiveKeys } from './index/live-keys';
-import { endOf } from '../etcd/ranges';
 
 /** After so many removed keys, over any number of calls, a call returns false, so that its caller can pause. */
 const DROPS = 256;

@@ -1,10 +1,10 @@
+import { nextKey } from '@shared/key-ranges';
 import { range } from '../etcd/calls/kv';
 import { pageLimiter, SAFE_KEYS } from '../etcd/calls/page-limit';
 import { keysFor } from '../etcd/calls/value-pages';
 import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
 import type { KeyValue } from '../etcd/gen/mvcc_pb';
-import { nextKey } from '../etcd/ranges';
 import type { rangeRequest } from './request';
 
 /** etcd walks the whole range for every page, so a read ends after this many. */

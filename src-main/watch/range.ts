@@ -1,9 +1,9 @@
 import { prefixEnd, toText } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import type { WatchRange } from '@shared/contract/watch';
+import { endOf } from '@shared/key-ranges';
 import { Failure } from '../base/failure';
 import { truncated } from '../base/bytes/truncate';
-import { endOf } from '../etcd/ranges';
 
 const zero = Uint8Array.of(0);
 

@@ -63,8 +63,10 @@ const of = { connection: connectionRef };
 /** A write fails with OTHER_CLUSTER when the connection no longer leads to where its accounts were read. */
 const at = { ...of, ...readFrom.entries };
 
-const onUser = <Entries extends v.ObjectEntries>(entries: Entries) => v.object({ ...at, user: name, ...entries });
-const onRole = <Entries extends v.ObjectEntries>(entries: Entries) => v.object({ ...at, role: name, ...entries });
+const onUser = <Entries extends v.ObjectEntries>(entries: Entries) =>
+  v.object({ ...at, user: name, ...entries });
+const onRole = <Entries extends v.ObjectEntries>(entries: Entries) =>
+  v.object({ ...at, role: name, ...entries });
 
 type Target = v.InferOutput<typeof connectionRef>;
 const ofUser = (input: { connection: Target; user: string }) =>

@@ -47,13 +47,17 @@ it('a service gets access to a folder, and the connection goes on when authentic
   await page.getByRole('option', { name: /^shop/ }).click();
   await page.getByRole('list', { name: 'What can this user do?' }).getByText('shop/…').waitFor();
   expect(await cluster.etcdctl([`--user=shop:${password}`, 'get', 'shop/price'])).toContain('3');
-  await expect(cluster.etcdctl([`--user=shop:${password}`, 'put', 'shop/price', '0'])).rejects.toThrow('permission denied');
+  await expect(cluster.etcdctl([`--user=shop:${password}`, 'put', 'shop/price', '0'])).rejects.toThrow(
+    'permission denied',
+  );
 
   await keys.open();
   await keys.expandAll();
   await keys.row('shop/price').click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Who can read this key?' }).click();
   await expect
-    .poll(async () => (await dialog.getByRole('listitem').allInnerTexts()).map((row) => row.replaceAll(/\s+/g, ' ')))
+    .poll(async () =>
+      (await dialog.getByRole('listitem').allInnerTexts()).map((row) => row.replaceAll(/\s+/g, ' ')),
+    )
     .toEqual(['root role root reads writes', 'shop role shop reads']);
 });

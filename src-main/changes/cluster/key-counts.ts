@@ -1,7 +1,7 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { nextKey } from '@shared/key-ranges';
 import { isRefusal } from '../../etcd/calls/grants';
 import { range } from '../../etcd/calls/kv';
-import { nextKey } from '../../etcd/ranges';
 import type { Target } from './target';
 
 /** The smallest range that has all of some keys, at least one. */

@@ -1,10 +1,10 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf, nextKey } from '@shared/key-ranges';
 import type { EtcdClient } from '../client/client';
 import { type RawPage, rawPage, rawRange } from './raw-range';
 import { Failure, isFailure } from '../../base/failure';
 import { type KeyRun, keysIn } from '../../base/bytes/key-run';
 import { MalformedMessage } from '../fields';
-import { endOf, nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
 import { PageEnds } from './page-ends';
 import { databaseBytes, maxNames } from './page-limit';

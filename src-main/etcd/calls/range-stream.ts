@@ -1,9 +1,9 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { nextKey } from '@shared/key-ranges';
 import { MalformedMessage, Fields } from '../fields';
 import { KV } from '../gen/kv_pb';
 import { undecoded } from '../client/answer';
 import type { EtcdClient } from '../client/client';
-import { nextKey } from '../ranges';
 import { linkedAbort } from '../signals';
 import { checkPage, type RawPage, rawPage } from './raw-range';
 

@@ -1,4 +1,5 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf, nextKey } from '@shared/key-ranges';
 import { Failure, isFailure } from '../../base/failure';
 import { isTooLarge } from './key-pages';
 import { ALL_KEYS } from './kv';
@@ -7,7 +8,6 @@ import { isOverLimit, keysFor, roomAfter } from './value-pages';
 import type { KeyValue } from '../gen/mvcc_pb';
 import type { EtcdClient } from '../client/client';
 import type { ExpectedCluster } from '../expected-cluster';
-import { endOf, nextKey } from '../ranges';
 import { pageRange } from './raw-range';
 import { ScanEnds } from './scan-ends';
 

@@ -1,8 +1,8 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { nextKey } from '@shared/key-ranges';
 import type { KeyValue } from '../gen/mvcc_pb';
 import type { CallOptions } from '../client/call-options';
 import type { EtcdClient } from '../client/client';
-import { nextKey } from '../ranges';
 import { isTooLarge } from './key-pages';
 import { range } from './kv';
 import { pageLimiter } from './page-limit';

@@ -1,6 +1,7 @@
 import { prefixEnd } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
-import { endOf, within } from '../ranges';
+import { endOf } from '@shared/key-ranges';
+import { within } from '../ranges';
 
 /*
  * A namespace is a prefix that a connection puts before every key and hides from its user, as `etcd grpc-proxy --namespace` does.

@@ -1,12 +1,12 @@
 import type { Sorting } from '@shared/contract/contents';
 import type { KeyRange, TreeRow } from '@shared/contract/keys';
+import { nextKey } from '@shared/key-ranges';
 import { failureOf } from '../../base/failure';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { ListSource } from '../../base/list';
 import { Listeners } from '../../base/listeners';
 import { LiveValue, pause } from '../../base/live';
 import { EventLoopYielder } from '../../base/scheduling/slices';
-import { nextKey } from '../../etcd/ranges';
 import { KeyIndex } from '../index/key-index';
 import type { FolderChildren } from '../tree/folder-children';
 import { Ranking } from './ranking';

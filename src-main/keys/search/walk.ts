@@ -1,7 +1,7 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf, nextKey } from '@shared/key-ranges';
 import { Failure } from '../../base/failure';
 import { EventLoopYielder } from '../../base/scheduling/slices';
-import { endOf, nextKey } from '../../etcd/ranges';
 import type { Chunk } from '../index/chunk';
 import type { KeyIndex } from '../index/key-index';
 

@@ -1,10 +1,10 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf } from '@shared/key-ranges';
 import { runsOf } from '../../base/bytes/key-run.fixture';
 import { Failure } from '../../base/failure';
 import { toDisposable } from '../../base/lifecycle';
 import { Listeners } from '../../base/listeners';
-import { endOf } from '../../etcd/ranges';
 import type { KeyPage } from '../../etcd/calls/key-pages';
 import type { KeyEvent, KeyListener, KeyspaceSource, OtherHistory } from './source';
 

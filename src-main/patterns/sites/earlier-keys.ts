@@ -1,8 +1,8 @@
 import type { KeyRange } from '@shared/contract/keys';
+import { nextKey } from '@shared/key-ranges';
 import { readEach } from '../../etcd/calls/value-pages';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import type { EtcdClient } from '../../etcd/client/client';
-import { nextKey } from '../../etcd/ranges';
 import { type Keys, readKeys, refuseTooMuch } from '../../etcd/watch/mirror';
 
 /**

@@ -1,8 +1,9 @@
 import { prefixEnd } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
 import type { Listed } from '@shared/contract/sources';
+import { endOf } from '@shared/key-ranges';
 import { ALL_KEYS } from '../../etcd/calls/kv';
-import { endOf, mergeRanges } from '../../etcd/ranges';
+import { mergeRanges } from '../../etcd/ranges';
 
 /** The keys of one entry of a selection. A null `end` is the end of all keys. */
 interface Span {

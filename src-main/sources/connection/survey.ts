@@ -1,5 +1,6 @@
 import { bytesEqual } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
+import { endOf, nextKey } from '@shared/key-ranges';
 import { keysIn } from '../../base/bytes/key-run';
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import type { Needle } from '../../base/search/needle';
@@ -8,7 +9,7 @@ import { keyPages } from '../../etcd/calls/key-pages';
 import { ALL_KEYS, range } from '../../etcd/calls/kv';
 import { readEach } from '../../etcd/calls/value-pages';
 import type { EtcdClient } from '../../etcd/client/client';
-import { common, endOf, mergeRanges, nextKey } from '../../etcd/ranges';
+import { common, mergeRanges } from '../../etcd/ranges';
 import { rangeTest } from './picked-ranges';
 
 /** The keys of a source: those in the ranges that contain the needle. */

@@ -53,7 +53,13 @@ registerCommands(() => {
   const group = t('access.title');
   const chosen = choice.kind === 'user' ? user.value : role.value;
   return [
-    { id: 'access.find', group, title: t('access.search'), shortcut: 'Mod+F', run: () => searchField.value?.focus() },
+    {
+      id: 'access.find',
+      group,
+      title: t('access.search'),
+      shortcut: 'Mod+F',
+      run: () => searchField.value?.focus(),
+    },
     ...actions.cluster.commands(group, accounts.value),
     ...actions[choice.kind].commands(group, chosen?.name ?? null),
   ];
@@ -77,7 +83,13 @@ registerCommands(() => {
         }}</span>
         <ActionButtons :items="actions.cluster.menu(accounts, ['holders', 'service', 'enable', 'disable'])" />
       </template>
-      <UiIconButton class="ml-auto" :icon="RefreshCw" :label="t('access.refresh')" :busy="busy" @click="refresh" />
+      <UiIconButton
+        class="ml-auto"
+        :icon="RefreshCw"
+        :label="t('access.refresh')"
+        :busy="busy"
+        @click="refresh"
+      />
     </div>
     <StoppedCluster v-if="stopped" class="m-3" :cluster="stopped" />
     <template v-else>
@@ -93,8 +105,16 @@ registerCommands(() => {
           @update:model-value="showTab"
         >
           <template #end>
-            <UiSearchInput ref="searchField" v-model="search" class="w-48 min-w-16 shrink" :label="t('access.search')" :placeholder="t('access.searchHint')" />
-            <ActionButtons :items="actions.cluster.menu(accounts, [choice.kind === 'user' ? 'newUser' : 'newRole'])" />
+            <UiSearchInput
+              ref="searchField"
+              v-model="search"
+              class="w-48 min-w-16 shrink"
+              :label="t('access.search')"
+              :placeholder="t('access.searchHint')"
+            />
+            <ActionButtons
+              :items="actions.cluster.menu(accounts, [choice.kind === 'user' ? 'newUser' : 'newRole'])"
+            />
           </template>
           <template v-for="kind in accountKinds" :key="kind" #[kind]>
             <AccountList
@@ -127,6 +147,13 @@ registerCommands(() => {
         />
       </div>
     </template>
-    <component :is="asked.dialog" v-if="asked" v-bind="asked.props" open :connection="connection" @update:open="asked = null" />
+    <component
+      :is="asked.dialog"
+      v-if="asked"
+      v-bind="asked.props"
+      open
+      :connection="connection"
+      @update:open="asked = null"
+    />
   </div>
 </template>

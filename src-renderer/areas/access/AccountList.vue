@@ -31,11 +31,14 @@ const all: Column<ColumnId>[] = [
   { id: 'name', title: t('access.name'), width: 140, grows: 1, names: true, sorts: true },
   { id: 'has', title: t(`access.${kind}.has`), width: 140, grows: 2, sorts: true },
 ];
-if (kind === 'role') all.push({ id: 'users', title: t('access.role.users'), width: 56, figures: true, sorts: true });
+if (kind === 'role')
+  all.push({ id: 'users', title: t('access.role.users'), width: 56, figures: true, sorts: true });
 const columns = useColumns(`${kind}s`, () => all, { by: 'name', descending: false });
 
 function cellOf(row: AccountRow, column: ColumnId): CopiedCell {
-  return column === 'users' ? { text: formatNumber(row.users ?? 0), value: row.users } : { text: row[column] };
+  return column === 'users'
+    ? { text: formatNumber(row.users ?? 0), value: row.users }
+    : { text: row[column] };
 }
 const rows = computed(() => rowsOf(accounts, kind));
 const found = computed(() => {
@@ -75,9 +78,16 @@ function onKeydown(event: KeyboardEvent): void {
   >
     <template #row="{ row, columns: shown }">
       <div v-if="row" class="list-row h-full text-sm">
-        <span v-for="column in shown" :key="column" class="cell" :class="{ 'text-ink-muted': column !== 'name', 'text-right': column === 'users' }">
+        <span
+          v-for="column in shown"
+          :key="column"
+          class="cell"
+          :class="{ 'text-ink-muted': column !== 'name', 'text-right': column === 'users' }"
+        >
           {{ cellOf(row, column).text }}
-          <UiBadge v-if="column === 'name' && kind === 'user' && row.name === accounts.self" tone="accent">{{ t('access.user.you') }}</UiBadge>
+          <UiBadge v-if="column === 'name' && kind === 'user' && row.name === accounts.self" tone="accent">{{
+            t('access.user.you')
+          }}</UiBadge>
         </span>
       </div>
     </template>

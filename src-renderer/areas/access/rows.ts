@@ -12,10 +12,15 @@ export interface AccountRow {
 }
 
 export function rowsOf({ users, roles }: Accounts, kind: 'user' | 'role'): readonly AccountRow[] {
-  if (kind === 'user') return users.map(({ name, roles: own }) => ({ name, has: own.join(', '), users: null }));
+  if (kind === 'user')
+    return users.map(({ name, roles: own }) => ({ name, has: own.join(', '), users: null }));
   const counts = new Map<string, number>();
   for (const role of users.flatMap((user) => user.roles)) counts.set(role, (counts.get(role) ?? 0) + 1);
-  return roles.map((role) => ({ name: role.name, has: permissionsText(role), users: counts.get(role.name) ?? 0 }));
+  return roles.map((role) => ({
+    name: role.name,
+    has: permissionsText(role),
+    users: counts.get(role.name) ?? 0,
+  }));
 }
 
 /** The names of the users who have a role. */

@@ -113,7 +113,8 @@ export default {
     command: 'Change the user’s password…',
     title: 'Change the password of {user}',
     text: 'Clients that use the old password can no longer sign in.',
-    ownText: 'This connection goes on working. Other clients that use the old password can no longer sign in.',
+    ownText:
+      'This connection goes on working. Other clients that use the old password can no longer sign in.',
     label: 'Password',
     new: 'New password',
     again: 'Repeat the password',

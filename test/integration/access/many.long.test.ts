@@ -37,7 +37,8 @@ describe.each(scenarioEtcds())('1,000 users and roles in etcd $version', ({ fold
 
     await add('late');
     // etcd 3.4 does not tell that something has changed.
-    if (!(await cluster.etcdctl(['version'])).includes(': 3.4.')) await accounts((now) => now.users.length === 1001);
+    if (!(await cluster.etcdctl(['version'])).includes(': 3.4.'))
+      await accounts((now) => now.users.length === 1001);
     await access.refresh({ connection });
     expect((await accounts()).users).toHaveLength(1001);
   });

@@ -58,7 +58,9 @@ describe.each(etcdFolders())("the connection's own access in etcd $version", ({ 
     await expect(access.setPassword({ connection, user: 'cert', password: 'x' })).rejects.toMatchObject({
       code: 'USER_WITHOUT_PASSWORD',
     });
-    await expect(access.deleteUser({ connection, user: 'alice' })).rejects.toMatchObject({ code: 'OWN_USER' });
+    await expect(access.deleteUser({ connection, user: 'alice' })).rejects.toMatchObject({
+      code: 'OWN_USER',
+    });
     const ownRoot = { connection, user: 'alice', role: 'root' };
     await expect(access.revokeRole(ownRoot)).rejects.toMatchObject({ code: 'OWN_ROOT_ROLE' });
     expect(names((await accounts()).users)).toEqual(['alice', 'cert', 'root']);

@@ -12,7 +12,8 @@ import { forTest } from '../../support/for-test';
 const bytes = (text: string) => new TextEncoder().encode(text);
 const span = (key: string, end = '') => ({ key: bytes(key), rangeEnd: bytes(end) });
 const prefix = (key: string) => ({ key: bytes(key), rangeEnd: prefixEnd(bytes(key)) });
-const shown = ({ access, key, rangeEnd }: Permission) => `${access} ${toText(key)} ${toText(rangeEnd)}`.trim();
+const shown = ({ access, key, rangeEnd }: Permission) =>
+  `${access} ${toText(key)} ${toText(rangeEnd)}`.trim();
 
 const works = (call: Promise<unknown>) =>
   call.then(
@@ -54,7 +55,10 @@ describe.each(etcdFolders())('users and roles in etcd $version', ({ folder }) =>
 
     await access.refresh({ connection });
     const { roles } = await accounts();
-    expect(roles.map(({ permissions }) => permissions.map(shown))).toEqual([granted.map(shown), granted.map(shown)]);
+    expect(roles.map(({ permissions }) => permissions.map(shown))).toEqual([
+      granted.map(shown),
+      granted.map(shown),
+    ]);
 
     for (const range of granted) await access.revokePermission({ connection, role: 'ours', range });
     runAgain((await commands()).slice(granting.length));
@@ -80,8 +84,13 @@ describe.each(etcdFolders())('users and roles in etcd $version', ({ folder }) =>
       const range = span(keys[0] ?? '', keys[1]);
       const holders = await first((options) => access.holders({ connection, range }, options));
       const ann = holders?.find((holder) => holder.user === 'ann');
-      const tried = ['get', 'del'].map((verb) => works(cluster.etcdctl(['--user=ann:secret', verb, ...keys])));
-      expect([keys, ann?.read === 'all', ann?.write === 'all']).toEqual([keys, ...(await Promise.all(tried))]);
+      const tried = ['get', 'del'].map((verb) =>
+        works(cluster.etcdctl(['--user=ann:secret', verb, ...keys])),
+      );
+      expect([keys, ann?.read === 'all', ann?.write === 'all']).toEqual([
+        keys,
+        ...(await Promise.all(tried)),
+      ]);
       expect(holders).toContainEqual({ user: 'root', read: 'all', write: 'all', roles: ['root'] });
     }
     const permitted = await first((options) => access.permitted({ connection, user: 'ann' }, options));

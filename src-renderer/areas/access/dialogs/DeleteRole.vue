@@ -18,8 +18,16 @@ const write: Write = (at, sender) => engine.access.deleteRole({ ...at, role }, s
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" destroys :title="t('access.role.deleteTitle', { name: role })" :submit="t('access.role.deleteSubmit')" :write="write">
-<p>{{ t('access.role.deleteText') }}</p>
-<AffectedUsers :accounts="accounts" :role="role" />
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    destroys
+    :title="t('access.role.deleteTitle', { name: role })"
+    :submit="t('access.role.deleteSubmit')"
+    :write="write"
+  >
+    <p>{{ t('access.role.deleteText') }}</p>
+    <AffectedUsers :accounts="accounts" :role="role" />
   </WriteDialog>
 </template>

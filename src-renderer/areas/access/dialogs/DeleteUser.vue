@@ -17,7 +17,15 @@ const write: Write = (at, sender) => engine.access.deleteUser({ ...at, user }, s
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" destroys :title="t('access.user.deleteTitle', { name: user })" :submit="t('access.user.deleteSubmit')" :write="write">
-<p>{{ t('access.user.deleteText') }}</p>
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    destroys
+    :title="t('access.user.deleteTitle', { name: user })"
+    :submit="t('access.user.deleteSubmit')"
+    :write="write"
+  >
+    <p>{{ t('access.user.deleteText') }}</p>
   </WriteDialog>
 </template>

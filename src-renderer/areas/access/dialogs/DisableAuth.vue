@@ -16,7 +16,15 @@ const write: Write = (at, sender) => engine.access.disableAuth(at, sender);
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" destroys :title="t('access.disable.title')" :submit="t('access.disable.submit')" :write="write">
-<p>{{ t('access.disable.text') }}</p>
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    destroys
+    :title="t('access.disable.title')"
+    :submit="t('access.disable.submit')"
+    :write="write"
+  >
+    <p>{{ t('access.disable.text') }}</p>
   </WriteDialog>
 </template>

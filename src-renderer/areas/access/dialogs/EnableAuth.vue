@@ -20,7 +20,8 @@ const { connection, accounts } = defineProps<{
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const hasRoot = accounts.users.some(({ name }) => name === ROOT);
-const mayStay = hasRoot && accounts.users.some(({ name, roles }) => name === accounts.self && roles.includes(ROOT));
+const mayStay =
+  hasRoot && accounts.users.some(({ name, roles }) => name === accounts.self && roles.includes(ROOT));
 const stays = ref(mayStay);
 const present = ref('');
 const created = ref<string | null>(null);
@@ -34,17 +35,33 @@ const write = computed((): Write | null => {
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" :title="t('access.enable.title')" :submit="t('access.enable.submit')" :write="write">
-<UiBanner tone="warn" :title="t('access.enable.warning')" :text="t('access.enable.warningText')" />
-<UiSwitch v-if="mayStay" v-model="stays" :label="t('access.enable.stay', { name: accounts.self ?? '' })" />
-<template v-if="!hasRoot">
-<p>{{ t('access.enable.makesRoot') }}</p>
-<NewPassword v-model="created" :label="t('access.enable.password')" />
-</template>
-<UiField v-else-if="!stays" v-slot="field" :label="t('access.enable.password')" :hint="t('access.enable.asRoot')">
-<UiPasswordInput v-bind="field" v-model="present" />
-</UiField>
-<p v-if="hasRoot" class="text-sm text-ink-muted">{{ t('access.enable.tried') }}</p>
-<MemoryOnly v-if="!stays" :connection="connection" />
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    :title="t('access.enable.title')"
+    :submit="t('access.enable.submit')"
+    :write="write"
+  >
+    <UiBanner tone="warn" :title="t('access.enable.warning')" :text="t('access.enable.warningText')" />
+    <UiSwitch
+      v-if="mayStay"
+      v-model="stays"
+      :label="t('access.enable.stay', { name: accounts.self ?? '' })"
+    />
+    <template v-if="!hasRoot">
+      <p>{{ t('access.enable.makesRoot') }}</p>
+      <NewPassword v-model="created" :label="t('access.enable.password')" />
+    </template>
+    <UiField
+      v-else-if="!stays"
+      v-slot="field"
+      :label="t('access.enable.password')"
+      :hint="t('access.enable.asRoot')"
+    >
+      <UiPasswordInput v-bind="field" v-model="present" />
+    </UiField>
+    <p v-if="hasRoot" class="text-sm text-ink-muted">{{ t('access.enable.tried') }}</p>
+    <MemoryOnly v-if="!stays" :connection="connection" />
   </WriteDialog>
 </template>

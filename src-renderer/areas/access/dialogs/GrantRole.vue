@@ -24,7 +24,14 @@ const write = computed((): Write | null => {
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" :title="t('access.grant.title', { user })" :submit="t('access.grant.submit')" :write="write">
-<RoleInput v-model="chosen" :accounts="accounts" :without="own" :label="t('access.grant.role')" />
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    :title="t('access.grant.title', { user })"
+    :submit="t('access.grant.submit')"
+    :write="write"
+  >
+    <RoleInput v-model="chosen" :accounts="accounts" :without="own" :label="t('access.grant.role')" />
   </WriteDialog>
 </template>

@@ -16,7 +16,11 @@ import RangeFields from '../fields/RangeFields.vue';
 import { useRangeFormAt } from '../fields/tree-path';
 
 /** Who may read and write a key, a prefix or a range. It starts at a `path` of the key tree, if it is given one. */
-const { connection, path, isFolder } = defineProps<{ connection: ConnectionRef; path?: Uint8Array; isFolder?: boolean }>();
+const { connection, path, isFolder } = defineProps<{
+  connection: ConnectionRef;
+  path?: Uint8Array;
+  isFolder?: boolean;
+}>();
 const open = defineModel<boolean>('open', { required: true });
 const { accounts, trouble } = useAccounts(connection);
 const keys = useRangeFormAt(() => accounts.value, path && !isFolder ? 'key' : 'prefix', path);
@@ -31,13 +35,21 @@ const verbs = ['read', 'write'] as const;
 </script>
 
 <template>
-  <UiDialog v-model:open="open" :title="t(keys.kind === 'key' ? 'access.holders.ofKey' : 'access.holders.ofKeys')">
+  <UiDialog
+    v-model:open="open"
+    :title="t(keys.kind === 'key' ? 'access.holders.ofKey' : 'access.holders.ofKeys')"
+  >
     <div class="flex min-h-72 flex-col gap-3">
       <UiFailure v-if="trouble" tone="warn" :error="trouble" />
       <p v-else-if="!accounts" class="text-ink-muted" role="status">{{ t('access.loading') }}</p>
       <template v-if="accounts">
         <RangeFields v-model="keys" :connection="connection" :namespace="accounts.namespace" />
-        <UiBanner v-if="!accounts.isAuthEnabled" tone="warn" :title="t('access.holders.anyone')" :text="t('access.notYet')" />
+        <UiBanner
+          v-if="!accounts.isAuthEnabled"
+          tone="warn"
+          :title="t('access.holders.anyone')"
+          :text="t('access.notYet')"
+        />
         <UiBanner v-else-if="!accounts.isComplete" tone="info" :title="t('access.onlyOwn')" />
         <FirstRows
           v-if="holders"
@@ -46,7 +58,13 @@ const verbs = ['read', 'write'] as const;
           :rows="holders"
           :none="t('access.holders.nobody')"
         >
-          <PlaceLink area="access" :parts="{ user: row.user }" :title="t('access.user.title', { name: row.user })" @click="open = false">{{ row.user }}</PlaceLink>
+          <PlaceLink
+            area="access"
+            :parts="{ user: row.user }"
+            :title="t('access.user.title', { name: row.user })"
+            @click="open = false"
+            >{{ row.user }}</PlaceLink
+          >
           <span class="min-w-0 flex-1 truncate text-xs text-ink-muted">{{
             t('access.holders.through', { roles: row.roles.join(', ') }, row.roles.length)
           }}</span>

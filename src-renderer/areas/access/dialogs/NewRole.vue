@@ -32,9 +32,16 @@ const write = computed((): Write | null => {
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" :title="t('access.role.newTitle')" :submit="t('access.role.add')" :write="write">
-<UiField v-slot="field" :label="t('access.name')" :error="mistake">
-<UiTextInput v-bind="field" v-model="typed" />
-</UiField>
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    :title="t('access.role.newTitle')"
+    :submit="t('access.role.add')"
+    :write="write"
+  >
+    <UiField v-slot="field" :label="t('access.name')" :error="mistake">
+      <UiTextInput v-bind="field" v-model="typed" />
+    </UiField>
   </WriteDialog>
 </template>

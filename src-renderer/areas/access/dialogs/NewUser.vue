@@ -40,12 +40,23 @@ const write = computed((): Write | null => {
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" :title="t('access.user.newTitle')" :submit="t('access.user.add')" :write="write">
-<UiField v-slot="field" :label="t('access.name')" :error="mistake">
-<UiTextInput v-bind="field" v-model="typed" />
-</UiField>
-<NewPassword v-if="!byCertificate" v-model="password" :label="t('access.password.label')" />
-<UiSwitch v-model="byCertificate" :label="t('access.user.noPassword')" :hint="t('access.user.noPasswordHint')" />
-<RoleInput v-model="role" :accounts="accounts" :label="t('access.user.firstRole')" />
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    :title="t('access.user.newTitle')"
+    :submit="t('access.user.add')"
+    :write="write"
+  >
+    <UiField v-slot="field" :label="t('access.name')" :error="mistake">
+      <UiTextInput v-bind="field" v-model="typed" />
+    </UiField>
+    <NewPassword v-if="!byCertificate" v-model="password" :label="t('access.password.label')" />
+    <UiSwitch
+      v-model="byCertificate"
+      :label="t('access.user.noPassword')"
+      :hint="t('access.user.noPasswordHint')"
+    />
+    <RoleInput v-model="role" :accounts="accounts" :label="t('access.user.firstRole')" />
   </WriteDialog>
 </template>

@@ -29,9 +29,16 @@ const write = computed((): Write | null => {
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" :title="t('access.password.title', { user })" :submit="t('access.password.submit')" :write="write">
-<p>{{ t(user === accounts.self ? 'access.password.ownText' : 'access.password.text') }}</p>
-<NewPassword v-model="typed" :label="t('access.password.new')" />
-<MemoryOnly v-if="user === accounts.self" :connection="connection" />
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    :title="t('access.password.title', { user })"
+    :submit="t('access.password.submit')"
+    :write="write"
+  >
+    <p>{{ t(user === accounts.self ? 'access.password.ownText' : 'access.password.text') }}</p>
+    <NewPassword v-model="typed" :label="t('access.password.new')" />
+    <MemoryOnly v-if="user === accounts.self" :connection="connection" />
   </WriteDialog>
 </template>

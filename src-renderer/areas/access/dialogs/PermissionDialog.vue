@@ -37,16 +37,31 @@ const replaced = computed(() => {
 });
 const write = computed((): Write | null => {
   const granted = range.value && { ...range.value, access: form.access };
-  return granted && ((at, sender) => engine.access.grantPermission({ ...at, role, permission: granted }, sender));
+  return (
+    granted && ((at, sender) => engine.access.grantPermission({ ...at, role, permission: granted }, sender))
+  );
 });
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" :title="t(permission ? 'access.permission.changeTitle' : 'access.permission.addTitle', { role })" :submit="t('access.grant.submit')" :write="write">
-<p v-if="permission" class="font-mono text-xs">{{ rangeText(permission) }}</p>
-<RangeFields v-else v-model="keys" :connection="connection" :namespace="accounts.namespace" />
-<UiSegmented class="self-start" v-bind="choice(form, 'access', permissionKinds, (kind) => t(`access.permission.kind.${kind}`))" :label="t('access.permission.allows')" />
-<p v-if="replaced" class="text-sm text-ink-muted">{{ t('access.permission.replaces', { permission: permissionText(replaced) }) }}</p>
-<AffectedUsers :accounts="accounts" :role="role" />
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    :title="t(permission ? 'access.permission.changeTitle' : 'access.permission.addTitle', { role })"
+    :submit="t('access.grant.submit')"
+    :write="write"
+  >
+    <p v-if="permission" class="font-mono text-xs">{{ rangeText(permission) }}</p>
+    <RangeFields v-else v-model="keys" :connection="connection" :namespace="accounts.namespace" />
+    <UiSegmented
+      class="self-start"
+      v-bind="choice(form, 'access', permissionKinds, (kind) => t(`access.permission.kind.${kind}`))"
+      :label="t('access.permission.allows')"
+    />
+    <p v-if="replaced" class="text-sm text-ink-muted">
+      {{ t('access.permission.replaces', { permission: permissionText(replaced) }) }}
+    </p>
+    <AffectedUsers :accounts="accounts" :role="role" />
   </WriteDialog>
 </template>

@@ -16,12 +16,21 @@ const { connection, accounts, role, permission } = defineProps<{
   permission: Permission;
 }>();
 const open = defineModel<boolean>('open', { required: true });
-const write: Write = (at, sender) => engine.access.revokePermission({ ...at, role, range: permission }, sender);
+const write: Write = (at, sender) =>
+  engine.access.revokePermission({ ...at, role, range: permission }, sender);
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" destroys :title="t('access.permission.revokeTitle', { role })" :submit="t('access.revoke.submit')" :write="write">
-<p class="flex items-center gap-2"><PermissionLine :permission="permission" /></p>
-<AffectedUsers :accounts="accounts" :role="role" />
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    destroys
+    :title="t('access.permission.revokeTitle', { role })"
+    :submit="t('access.revoke.submit')"
+    :write="write"
+  >
+    <p class="flex items-center gap-2"><PermissionLine :permission="permission" /></p>
+    <AffectedUsers :accounts="accounts" :role="role" />
   </WriteDialog>
 </template>

@@ -20,8 +20,21 @@ const write: Write = (at, sender) => engine.access.revokeRole({ ...at, user, rol
 </script>
 
 <template>
-  <WriteDialog v-model:open="open" :connection="connection" :accounts="accounts" destroys :title="t('access.revoke.title', { user, role })" :submit="t(givesUpRoot ? 'access.revoke.giveUp' : 'access.revoke.submit')" :write="write">
-<UiBanner v-if="givesUpRoot" tone="warn" :title="t('access.revoke.own', { user })" :text="t('access.revoke.ownText')" />
-<p v-else>{{ t('access.revoke.text') }}</p>
+  <WriteDialog
+    v-model:open="open"
+    :connection="connection"
+    :accounts="accounts"
+    destroys
+    :title="t('access.revoke.title', { user, role })"
+    :submit="t(givesUpRoot ? 'access.revoke.giveUp' : 'access.revoke.submit')"
+    :write="write"
+  >
+    <UiBanner
+      v-if="givesUpRoot"
+      tone="warn"
+      :title="t('access.revoke.own', { user })"
+      :text="t('access.revoke.ownText')"
+    />
+    <p v-else>{{ t('access.revoke.text') }}</p>
   </WriteDialog>
 </template>

@@ -31,12 +31,19 @@ const { accounts, trouble } = useAccounts(connection);
 const keys = useRangeFormAt(() => accounts.value, 'prefix', path);
 const KINDS: readonly Permission['access'][] = ['read', 'readwrite'];
 const form = reactive<{ name: string; access: Permission['access'] }>({
-  name: (path && toText(path).match(/[\w-]+/g)?.at(-1)) ?? '',
+  name:
+    (path &&
+      toText(path)
+        .match(/[\w-]+/g)
+        ?.at(-1)) ??
+    '',
   access: 'read',
 });
 /** The name that is being made. It shows up among the users before the answer comes. */
 const making = shallowRef<string | null>(null);
-const made = shallowRef<{ readonly user: string; readonly env: string; readonly password: string } | null>(null);
+const made = shallowRef<{ readonly user: string; readonly env: string; readonly password: string } | null>(
+  null,
+);
 
 const mistake = computed(() => {
   const name = form.name.trim();
@@ -80,7 +87,12 @@ const write = computed((): Write | null => {
       v-bind="choice(form, 'access', KINDS, (kind) => t(`access.permission.kind.${kind}`))"
       :label="t('access.permission.allows')"
     />
-    <UiBanner v-if="!accounts.isAuthEnabled" tone="warn" :title="t('access.isOff')" :text="t('access.notYet')" />
+    <UiBanner
+      v-if="!accounts.isAuthEnabled"
+      tone="warn"
+      :title="t('access.isOff')"
+      :text="t('access.notYet')"
+    />
   </WriteDialog>
   <UiDialog v-else v-model:open="open" :title="t('access.service.title')">
     <UiFailure v-if="trouble" :error="trouble" />

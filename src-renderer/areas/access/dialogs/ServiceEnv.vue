@@ -16,11 +16,25 @@ const text = computed(() => (isShown.value ? env : env.replace(password, MASK)))
 </script>
 
 <template>
-  <UiDialog v-model:open="open" :title="t('access.service.done', { user })" :description="t('access.service.doneText')">
-    <pre class="rounded-md border border-line bg-canvas p-2 font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text">{{ text }}</pre>
+  <UiDialog
+    v-model:open="open"
+    :title="t('access.service.done', { user })"
+    :description="t('access.service.doneText')"
+  >
+    <pre
+      class="rounded-md border border-line bg-canvas p-2 font-mono text-xs wrap-anywhere whitespace-pre-wrap select-text"
+      >{{ text }}</pre>
     <template #footer>
-      <UiButton :icon="Copy" @click="copyAnnounced(env, t('access.service.copied'))">{{ t('access.service.copy') }}</UiButton>
-      <UiToggle v-model="isShown" class="mr-auto" :icon="Eye" :label="t('access.service.show')" :hint="t('access.service.showHint')" />
+      <UiButton :icon="Copy" @click="copyAnnounced(env, t('access.service.copied'))">{{
+        t('access.service.copy')
+      }}</UiButton>
+      <UiToggle
+        v-model="isShown"
+        class="mr-auto"
+        :icon="Eye"
+        :label="t('access.service.show')"
+        :hint="t('access.service.showHint')"
+      />
       <UiButton variant="primary" @click="open = false">{{ t('access.done') }}</UiButton>
     </template>
   </UiDialog>

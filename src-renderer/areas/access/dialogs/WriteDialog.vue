@@ -51,7 +51,14 @@ async function send(): Promise<void> {
     </form>
     <template #footer>
       <WriteCancel :sender="sender" :sent="busy" @leave="open = false" />
-      <UiButton :variant="destroys ? 'danger' : 'primary'" type="submit" :form="form" :busy="busy" :disabled="write === null && !busy">{{ submit }}</UiButton>
+      <UiButton
+        :variant="destroys ? 'danger' : 'primary'"
+        type="submit"
+        :form="form"
+        :busy="busy"
+        :disabled="write === null && !busy"
+        >{{ submit }}</UiButton
+      >
     </template>
   </UiDialog>
 </template>

@@ -12,7 +12,8 @@ const NAMED = 8;
 const text = computed(() => {
   const users = usersWith(accounts, role);
   if (users.length === 0) return t('access.role.noUsers');
-  const more = users.length > NAMED ? [t('actions.permitted.more', { n: formatNumber(users.length - NAMED) })] : [];
+  const more =
+    users.length > NAMED ? [t('actions.permitted.more', { n: formatNumber(users.length - NAMED) })] : [];
   return t('access.role.affects', { users: formatList([...users.slice(0, NAMED), ...more]) });
 });
 </script>

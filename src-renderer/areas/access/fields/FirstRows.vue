@@ -20,7 +20,11 @@ const shown = computed(() => (isWhole.value ? rows : rows.slice(0, FIRST)));
   <section>
     <h3 class="pb-1 text-sm font-medium">{{ title }}</h3>
     <ul v-if="rows.length > 0" :aria-label="title" class="divide-y divide-line border-y border-line text-sm">
-      <li v-for="(row, index) in shown" :key="index" class="flex min-h-7 items-center gap-2 py-0.5 wrap-anywhere">
+      <li
+        v-for="(row, index) in shown"
+        :key="index"
+        class="flex min-h-7 items-center gap-2 py-0.5 wrap-anywhere"
+      >
         <slot :row="row" />
       </li>
     </ul>

@@ -10,5 +10,9 @@ const remotes = useRemotes();
 </script>
 
 <template>
-  <UiBanner v-if="connection.kind === 'remote' && !remotes.secretsKept" tone="warn" :title="t('access.password.memoryOnly')" />
+  <UiBanner
+    v-if="connection.kind === 'remote' && !remotes.secretsKept"
+    tone="warn"
+    :title="t('access.password.memoryOnly')"
+  />
 </template>

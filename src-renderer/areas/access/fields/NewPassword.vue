@@ -38,7 +38,11 @@ function generate(): void {
   >
     <UiPasswordInput v-bind="field" v-model="first" />
   </UiField>
-  <UiField v-slot="field" :label="t('access.password.again')" :error="differs ? t('access.password.differs') : null">
+  <UiField
+    v-slot="field"
+    :label="t('access.password.again')"
+    :error="differs ? t('access.password.differs') : null"
+  >
     <div class="flex items-center gap-2">
       <div class="min-w-0 flex-1"><UiPasswordInput v-bind="field" v-model="second" /></div>
       <UiButton :icon="Dices" @click="generate">{{ t('access.password.generate') }}</UiButton>

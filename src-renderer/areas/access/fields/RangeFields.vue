@@ -21,7 +21,8 @@ const kinds = computed(() => rangeKinds.map((value) => ({ value, label: t(`acces
 /** Suggestions would lack the namespace. */
 const suggesting = computed(() => (namespace.length === 0 ? connection : null));
 const read = computed(() => readRange(form.value));
-const mistakeIn = (field: 'key' | 'end') => (!read.value.ok && read.value.field === field ? read.value.mistake : null);
+const mistakeIn = (field: 'key' | 'end') =>
+  !read.value.ok && read.value.field === field ? read.value.mistake : null;
 </script>
 
 <template>
@@ -39,7 +40,12 @@ const mistakeIn = (field: 'key' | 'end') => (!read.value.ok && read.value.field 
     :hint="form.kind === 'prefix' && form.key === '' ? t('access.range.everyKey') : undefined"
     :error="mistakeIn('key')"
   >
-    <KeyInput v-bind="field" :model-value="form.key" :connection="suggesting" @update:model-value="(key) => change({ key })" />
+    <KeyInput
+      v-bind="field"
+      :model-value="form.key"
+      :connection="suggesting"
+      @update:model-value="(key) => change({ key })"
+    />
   </UiField>
   <UiField
     v-if="form.kind === 'range'"
@@ -48,7 +54,12 @@ const mistakeIn = (field: 'key' | 'end') => (!read.value.ok && read.value.field 
     :hint="t('access.range.endHint')"
     :error="mistakeIn('end')"
   >
-    <KeyInput v-bind="field" :model-value="form.end" :connection="suggesting" @update:model-value="(end) => change({ end })" />
+    <KeyInput
+      v-bind="field"
+      :model-value="form.end"
+      :connection="suggesting"
+      @update:model-value="(end) => change({ end })"
+    />
   </UiField>
   <p v-if="namespace.length > 0" class="text-xs text-ink-muted">
     {{ t('access.range.namespace', { namespace: toText(namespace) }) }}

@@ -7,7 +7,11 @@ import UiField from '../../../ui/form/UiField.vue';
 import { permissionsText } from '../words';
 
 /** Asks for a role that exists. The model is its name, '' while nothing is typed, and null for any other text. */
-const { accounts, label, without = [] } = defineProps<{
+const {
+  accounts,
+  label,
+  without = [],
+} = defineProps<{
   accounts: Accounts;
   label: string;
   /** The roles not to offer. */
@@ -29,7 +33,9 @@ const matches = computed(() => {
   return offered.value.filter(({ name }) => name.toLowerCase().includes(sought));
 });
 const options = computed(() =>
-  matches.value.slice(0, MAX_OPTIONS).map((role) => ({ value: role.name, label: role.name, hint: permissionsText(role) })),
+  matches.value
+    .slice(0, MAX_OPTIONS)
+    .map((role) => ({ value: role.name, label: role.name, hint: permissionsText(role) })),
 );
 const chosen = computed(() => offered.value.find(({ name }) => name === typed.value));
 

@@ -33,7 +33,8 @@ export function readRange(form: RangeForm): ReadRange {
   const [first, last] = [fromText(form.key), fromText(form.kind === 'range' ? form.end : '')];
   if (!first.ok) return badEscape('key', first);
   if (!last.ok) return badEscape('end', last);
-  if (form.kind === 'key' && form.key === '') return { ok: false, field: 'key', mistake: t('access.range.noKey') };
+  if (form.kind === 'key' && form.key === '')
+    return { ok: false, field: 'key', mistake: t('access.range.noKey') };
   const key = form.key === '' ? ZERO : first.bytes;
   if (form.kind === 'key') return { ok: true, range: { key, rangeEnd: last.bytes } };
   if (form.kind === 'prefix') return { ok: true, range: { key, rangeEnd: prefixEnd(first.bytes) } };

@@ -18,7 +18,11 @@ import { permissionText } from '../words';
 import ActionButtons from './ActionButtons.vue';
 
 /** A role's permissions, and the users who have it. */
-const { accounts, role, actions } = defineProps<{ accounts: Accounts; role: Role; actions: Actions<string> }>();
+const { accounts, role, actions } = defineProps<{
+  accounts: Accounts;
+  role: Role;
+  actions: Actions<string>;
+}>();
 const emit = defineEmits<{ close: [] }>();
 const open = useOpenDialog();
 const users = computed(() => usersWith(accounts, role.name));
@@ -51,8 +55,15 @@ const refusal = computed(() => writeRefusal({ kind: 'root' }));
           @click="open(RevokePermission, { accounts, role: role.name, permission })"
         />
       </FirstRows>
-      <FirstRows v-slot="{ row: user }" :title="t('access.role.users')" :rows="users" :none="t('access.role.noUsers')">
-        <PlaceLink area="access" :parts="{ user }" :title="t('access.user.title', { name: user })">{{ user }}</PlaceLink>
+      <FirstRows
+        v-slot="{ row: user }"
+        :title="t('access.role.users')"
+        :rows="users"
+        :none="t('access.role.noUsers')"
+      >
+        <PlaceLink area="access" :parts="{ user }" :title="t('access.user.title', { name: user })">{{
+          user
+        }}</PlaceLink>
       </FirstRows>
     </div>
   </UiSidePane>

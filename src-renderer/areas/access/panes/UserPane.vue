@@ -25,7 +25,9 @@ const { connection, accounts, user, actions } = defineProps<{
 }>();
 const emit = defineEmits<{ close: [] }>();
 const open = useOpenDialog();
-const { state: permitted } = useLive((signal) => engine.access.permitted({ connection, user: user.name }, { signal }));
+const { state: permitted } = useLive((signal) =>
+  engine.access.permitted({ connection, user: user.name }, { signal }),
+);
 
 function refusalOf(role: string): string | null {
   const isNeeded = accounts.isAuthEnabled && user.name === ROOT && role === ROOT;
@@ -37,9 +39,16 @@ function refusalOf(role: string): string | null {
   <UiSidePane :title="t('access.user.title', { name: user.name })" @close="emit('close')">
     <div class="flex min-h-0 flex-col gap-4 overflow-y-auto p-3">
       <div class="flex flex-wrap gap-2"><ActionButtons :items="actions.menu(user.name)" /></div>
-      <FirstRows v-slot="{ row: role }" :title="t('access.user.has')" :rows="user.roles" :none="t('access.user.noRoles')">
+      <FirstRows
+        v-slot="{ row: role }"
+        :title="t('access.user.has')"
+        :rows="user.roles"
+        :none="t('access.user.noRoles')"
+      >
         <span class="min-w-0 flex-1">
-          <PlaceLink area="access" :parts="{ role }" :title="t('access.role.title', { name: role })">{{ role }}</PlaceLink>
+          <PlaceLink area="access" :parts="{ role }" :title="t('access.role.title', { name: role })">{{
+            role
+          }}</PlaceLink>
         </span>
         <UiIconButton
           :icon="X"
@@ -50,10 +59,17 @@ function refusalOf(role: string): string | null {
         />
       </FirstRows>
       <div v-if="permitted">
-        <FirstRows v-slot="{ row }" :title="t('access.user.can')" :rows="permitted" :none="t('access.user.canNothing')">
+        <FirstRows
+          v-slot="{ row }"
+          :title="t('access.user.can')"
+          :rows="permitted"
+          :none="t('access.user.canNothing')"
+        >
           <PermissionLine :permission="row" />
         </FirstRows>
-        <p v-if="user.roles.includes(ROOT)" class="pt-2 text-sm text-ink-muted">{{ t('access.role.rootText') }}</p>
+        <p v-if="user.roles.includes(ROOT)" class="pt-2 text-sm text-ink-muted">
+          {{ t('access.role.rootText') }}
+        </p>
         <p v-if="!accounts.isAuthEnabled" class="pt-2 text-sm text-ink-muted">{{ t('access.notYet') }}</p>
       </div>
     </div>

@@ -48,7 +48,9 @@ export function marksAt(
   const parent = around && under(around);
   const key = { key: row.path, rangeEnd: new Uint8Array() };
   const own = { key: [key], folder: [under(row.path)], both: [key, under(row.path)] }[row.kind];
-  return marks.filter((mark) => own.some((range) => covers(mark, range)) && !(parent && covers(mark, parent)));
+  return marks.filter(
+    (mark) => own.some((range) => covers(mark, range)) && !(parent && covers(mark, parent)),
+  );
 }
 
 function under(prefix: Uint8Array): KeyRange {
@@ -63,7 +65,8 @@ function inWords(marks: readonly PermissionMark[]): RowPermissions | null {
   const [first] = roles;
   if (first === undefined) return null;
   const named = marks.slice(0, NAMED).map(({ role, access }) => t(`access.marks.role.${access}`, { role }));
-  const more = marks.length > NAMED ? [t('actions.permitted.more', { n: formatNumber(marks.length - NAMED) })] : [];
+  const more =
+    marks.length > NAMED ? [t('actions.permitted.more', { n: formatNumber(marks.length - NAMED) })] : [];
   return {
     label: roles.size === 1 ? first : t('access.marks.roles', { n: formatNumber(roles.size) }),
     text: t('access.marks.text', { roles: formatList([...named, ...more]) }),
@@ -80,7 +83,10 @@ export function providePermissions(connection: ConnectionRef, delimiters: () => 
     (_, signal) => engine.access.marks({ connection }, { signal }),
   );
   // A row is compared with every permission, so the result is kept while the user scrolls.
-  const known = computed(() => ({ marks: state.value ?? [], rows: new WeakMap<TreeRow, RowPermissions | null>() }));
+  const known = computed(() => ({
+    marks: state.value ?? [],
+    rows: new WeakMap<TreeRow, RowPermissions | null>(),
+  }));
   provide(permissionsKey, (row) => {
     const { marks, rows } = known.value;
     if (!row || marks.length === 0) return null;
