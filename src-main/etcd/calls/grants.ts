@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
-import { bytesEqual } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
+import { isSameRange } from '@shared/key-ranges';
 import { Failure } from '../../base/failure';
 import type { EtcdClient } from '../client/client';
 import { MAX_GRANTS_KIB, MAX_REPORTED_RANGES_KIB } from '../limits';
@@ -101,10 +101,6 @@ export async function withPermitted<E>(
   } catch {
     return error;
   }
-}
-
-export function isSameRange(some: KeyRange, other: KeyRange): boolean {
-  return bytesEqual(some.key, other.key) && bytesEqual(some.rangeEnd, other.rangeEnd);
 }
 
 export function isRefusal(error: unknown): error is Failure<'PERMISSION_DENIED'> {
