@@ -1,8 +1,9 @@
+import { clusterSecurities } from '@shared/contract/securities';
 import { DEFAULT_SIZE } from '@shared/local/defaults';
 import { Argument, type Command, InvalidArgumentError, Option } from 'commander';
 import { onDemand } from '../frame/action';
 import { texts } from '../texts/index';
-import { addConnectionOptions } from './connection-options';
+import { addConnectionOptions, addRoutedConnectionOptions } from './connection-options';
 import { bringsBack, DEFAULT_NAME, SHELLS, VERBS } from './words';
 
 const { help } = texts.clusters;
@@ -19,8 +20,9 @@ export function addClusterCommands(program: Command): void {
     .option('-n, --name <cluster>', help.upName(DEFAULT_NAME))
     .option('--nodes <count>', help.upNodes(DEFAULT_SIZE), wholeNumber)
     .option('--etcd <version>', help.upEtcd)
+    .addOption(new Option('--security <kind>', help.upSecurity).choices(clusterSecurities))
     .action(onDemand(async () => (await import('./up')).up));
-  addConnectionOptions(local('status', help.status)).action(
+  addRoutedConnectionOptions(local('status', help.status)).action(
     onDemand(async () => (await import('./status')).status),
   );
   addConnectionOptions(

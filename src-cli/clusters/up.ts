@@ -1,4 +1,12 @@
-import { type Cluster, clusterName, defaultTuning, MAX_NAME_LENGTH, MAX_NODES } from '@shared/contract/local';
+import {
+  type Cluster,
+  clusterName,
+  type ClustersState,
+  defaultTuning,
+  MAX_NAME_LENGTH,
+  MAX_NODES,
+} from '@shared/contract/local';
+import type { ClusterSecurity } from '@shared/contract/local-security';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { DEFAULT_SIZE } from '@shared/local/defaults';
 import { isAlive } from '@shared/local/running';
@@ -11,16 +19,19 @@ import { texts } from '../texts/index';
 import { type ClusterOptions, named } from './choose-cluster';
 import { obtainEtcd, runsEtcd } from './choose-etcd';
 import { clustersOf, until } from './live';
-import { settle } from './settle';
+import { type Observed, settle } from './settle';
 import { failedNodes, storyOf } from './story';
 import { endpointsOf, hasQuorum, summaryOf } from './summary';
 import { DEFAULT_NAME } from './words';
 
 const words = texts.clusters.up;
+/** Enough to turn authentication on, on a busy machine. Milliseconds. */
+const AUTH_MS = 30_000;
 
 interface Options extends ClusterOptions {
   readonly nodes?: number;
   readonly etcd?: string;
+  readonly security?: ClusterSecurity;
 }
 
 export const up: Run<Options> = async (invocation) => {
@@ -37,20 +48,32 @@ export const up: Run<Options> = async (invocation) => {
       if (code !== 'NAME_TAKEN' && code !== 'BUSY') throw error;
       return bringUp(engine, name, invocation);
     });
-    return settle(engine, name, invocation);
+    return withAuthOn(engine, await settle(engine, name, invocation), invocation.signal);
   });
   const { cluster, report } = observed;
   const endpoints = endpointsOf(cluster);
-  const isUp = hasQuorum(report.health) && failedNodes(cluster).length === 0;
-  await output.result({ ...summaryOf(cluster.name, cluster, report), version: cluster.version }, () =>
-    [
-      ...(isUp ? [words.isUp(cluster.name, endpoints.length, cluster.version)] : []),
-      ...storyOf(observed),
-      words.endpoints(endpoints),
-    ].join('\n'),
+  const isUp = hasQuorum(report.health) && failedNodes(cluster).length === 0 && !cluster.awaitsAuth;
+  await output.result(
+    { ...summaryOf(cluster.name, cluster, report), version: cluster.version, security: cluster.security },
+    () =>
+      [
+        ...(isUp ? [words.isUp(cluster.name, endpoints.length, cluster.version)] : []),
+        ...storyOf(observed),
+        words.endpoints(endpoints),
+        ...(cluster.security === 'none' ? [] : [words.credentials(cluster.name)]),
+      ].join('\n'),
   );
   return isUp ? FINE : FINDING;
 };
+
+/** Waits until a cluster with a password asks for it, so that a script never finds it open. */
+async function withAuthOn(engine: EngineClient, observed: Observed, signal: AbortSignal): Promise<Observed> {
+  const { cluster, report } = observed;
+  if (!cluster.awaitsAuth || !hasQuorum(report.health)) return observed;
+  const isOn = (now: ClustersState) => !named(now.clusters, cluster.name)?.awaitsAuth;
+  const { clusters } = await until(clustersOf(engine), isOn, signal, AUTH_MS);
+  return { cluster: named(clusters, cluster.name) ?? cluster, report };
+}
 
 /** Creates the cluster, or starts those of its nodes that are down. */
 async function bringUp(engine: EngineClient, name: string, invocation: Invocation<Options>): Promise<void> {
@@ -60,10 +83,11 @@ async function bringUp(engine: EngineClient, name: string, invocation: Invocatio
   if (known) await refuseOtherFlags(engine, known, options);
   const etcdPath = known ? known.etcdPath : await obtainEtcd(engine, options.etcd, invocation);
   output.progress(words.starting(name));
-  const size = options.nodes ?? DEFAULT_SIZE;
+  const { nodes: size = DEFAULT_SIZE, security } = options;
   const cluster =
     known?.id ??
-    (await engine.local.create({ name, size, etcdPath, tuning: defaultTuning, firstPort: null })).cluster;
+    (await engine.local.create({ name, size, etcdPath, tuning: defaultTuning, firstPort: null, security }))
+      .cluster;
   if (!known?.keepRunning) await engine.local.setKeepRunning({ cluster, keep: true });
   if (known && !withoutRemoved(known.nodes).every(isAlive)) await engine.local.start({ cluster });
 }
@@ -71,9 +95,10 @@ async function bringUp(engine: EngineClient, name: string, invocation: Invocatio
 async function refuseOtherFlags(engine: EngineClient, cluster: Cluster, options: Options): Promise<void> {
   const { name, version, etcdPath } = cluster;
   const size = withoutRemoved(cluster.nodes).length;
-  const { nodes = size, etcd } = options;
+  const { nodes = size, etcd, security = cluster.security } = options;
   const refusal = (what: string) => new CommandError('CLUSTER_DIFFERS', what, words.otherNext(name));
   if (nodes !== size) throw refusal(words.otherSize(name, size, nodes));
+  if (security !== cluster.security) throw refusal(words.otherSecurity(name, cluster.security, security));
   if (etcd !== undefined && !(await runsEtcd(engine, cluster, etcd)))
     throw refusal(words.otherEtcd(name, `${version} (${etcdPath})`, etcd));
 }

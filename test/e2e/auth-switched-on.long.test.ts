@@ -94,7 +94,7 @@ describe.each(etcdFolders().filter(isLast))(
     });
     afterAll(() => home.dispose());
 
-    it('leaves its nodes up and led, and a new connection to them is one click and a password away', async () => {
+    it('leaves its nodes up and led, and asks to sign in', async () => {
       const { page } = app;
       const view = new ClusterView(page);
       await view.createWithOneClick();
@@ -107,7 +107,7 @@ describe.each(etcdFolders().filter(isLast))(
 
       const main = page.getByRole('main');
       const bar = page.getByRole('contentinfo');
-      if (asksForUser(etcd.version)) await main.getByText('requires a user and a password').waitFor();
+      if (asksForUser(etcd.version)) await main.getByText('Authentication is on in').waitFor();
       if (asksForUser(etcd.version))
         await view.story.getByText('only Quorate’s own nodes are counted').waitFor();
       const leaderOf = (ring: readonly RingNode[]) => ring.find(({ role }) => role === 'leader')?.name;
@@ -121,15 +121,18 @@ describe.each(etcdFolders().filter(isLast))(
       await bar.getByText('2/3 up').waitFor();
 
       await new KeysView(page).open();
-      await main.getByRole('button', { name: 'New connection…' }).first().click();
-      const connections = new ConnectionView(page);
-      expect((await connections.typed()).Endpoints?.split('\n')).toEqual(endpoints);
-      await connections.type({ User: 'root', Password: 'secret' });
+      await main.getByRole('button', { name: 'Sign in…' }).first().click();
+      const dialog = page.getByRole('dialog', { name: /^Sign in to / });
+      await dialog.getByLabel('Password', { exact: true }).fill('wrong');
+      await page.keyboard.press('Enter');
+      await dialog.getByText('The user or the password is wrong.').waitFor();
+      await dialog.getByLabel('Password', { exact: true }).fill('secret');
       await page.keyboard.press('Enter');
       await main.getByText('No keys yet').waitFor();
       await page.getByRole('button', { name: 'Cluster', exact: true }).click();
       await bar.getByText('2/3 up').waitFor();
-      await main.getByText('user root').waitFor();
+      await main.getByText('User root').waitFor();
+      await main.getByText('Authentication').waitFor({ state: 'detached' });
     });
   },
 );

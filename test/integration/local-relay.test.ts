@@ -241,7 +241,10 @@ function startAsBefore(record: ClusterRecord, folder: string): (number | undefin
   writeFileSync(join(folder, 'cluster.json'), JSON.stringify({ version: 1, ...record, nodes }));
   return nodes.map((node) => {
     const cwd = join(folder, node.name);
-    const listening = { client: clientUrl(node), peer: node.listensAt ? 'unix://peer:1' : peerUrl(node) };
+    const listening = {
+      client: clientUrl(node, 'none'),
+      peer: node.listensAt ? 'unix://peer:1' : peerUrl(node),
+    };
     const start = { dataFolder: join(cwd, 'data'), listening, joins: null, alone: false, snapshots: false };
     const log = openSync(join(cwd, 'etcd.log'), 'a');
     const { pid } = spawn(fixture.binary, nodeArguments(record, node, start), {

@@ -27,7 +27,7 @@ export function nodeName(index: number): string {
 }
 
 /** The address where a node serves clients. */
-export function clientUrl(node: NodeRecord, security: ClusterSecurity = 'none'): string {
+export function clientUrl(node: NodeRecord, security: ClusterSecurity): string {
   return `${hasTls(security) ? 'https' : 'http'}://127.0.0.1:${node.clientPort}`;
 }
 

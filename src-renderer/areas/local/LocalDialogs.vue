@@ -18,6 +18,8 @@ import LeaveCluster from './membership/LeaveCluster.vue';
 import MoveNode from './membership/MoveNode.vue';
 import RecoverCluster from './recovery/RecoverCluster.vue';
 import RestoreSnapshot from './recovery/RestoreSnapshot.vue';
+import ClusterCredentials from './security/ClusterCredentials.vue';
+import SignIn from './security/SignIn.vue';
 import { useNodes } from './node/use-nodes';
 import NameDialog from './NameDialog.vue';
 
@@ -55,7 +57,8 @@ const leaving = ['replaceNode', 'removeNode'] as const;
 const isOpen = (about: Question['about']) => ({
   open: clusters.asking?.about === about,
   'onUpdate:open': (open: boolean) => {
-    if (!open) clusters.asking = null;
+    // The closing dialog may have opened another one.
+    if (!open && clusters.asking?.about === about) clusters.asking = null;
   },
 });
 function endLastCopy(): void {
@@ -109,6 +112,8 @@ function endLastCopy(): void {
         :unwell="unwell"
       />
     </template>
+    <SignIn v-bind="isOpen('signIn')" :cluster="asked" />
+    <ClusterCredentials v-bind="isOpen('credentials')" :cluster="asked" />
     <SplitCluster v-bind="isOpen('split')" :cluster="asked" :voters="voters" />
     <ClusterLinks v-bind="isOpen('links')" :cluster="asked" />
     <UiConfirm

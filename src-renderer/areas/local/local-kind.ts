@@ -17,6 +17,7 @@ import NodeExplanation from './node/NodeExplanation.vue';
 import NodeLogButton from './node/NodeLogButton.vue';
 import NodeToolbar from './node/NodeToolbar.vue';
 import { useJustElected } from './just-elected';
+import { securityBadges } from './security/badges';
 import { storyLines } from './story-lines';
 import { useNodeActions } from './node/use-node-actions';
 import { useNodes } from './node/use-nodes';
@@ -57,7 +58,11 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
       name,
       menuLabel: t('local.header.menu', { name }),
       menu: actions.menu(shown, menuOfCluster),
-      badges: [...(shown.keepRunning ? [kept] : []), ...(shown.isShared ? [shared] : [])],
+      badges: [
+        ...securityBadges(shown),
+        ...(shown.keepRunning ? [kept] : []),
+        ...(shown.isShared ? [shared] : []),
+      ],
       story: storyLines(shown, members.state, news.value !== null),
       ringLabel: t('members.ring.label', { name }),
       linkTrouble: (from: string, to: string) => linkTrouble(shown, from, to),

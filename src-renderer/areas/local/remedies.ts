@@ -4,6 +4,7 @@ import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { provideRemedies } from '../../ui/remedy';
 import { useClusterActions } from './cluster-actions';
+import { signInRemedy } from './security/sign-in-remedy';
 import { useClusters } from './state/clusters';
 
 /** The endpoints that a failure blames for an outage; none for other failures. */
@@ -12,10 +13,17 @@ function endpointsOf({ code, data }: FailureValue): readonly string[] {
   return code === 'NO_LEADER' || code === 'LEARNER' || code === 'DEADLINE_EXCEEDED' ? [data.endpoint] : [];
 }
 
-/** Offers to start or resume the nodes of the current local cluster, wherever they cause a failure by being down or paused. */
+/** Offers to sign in to the current local cluster, or to start or resume its nodes, wherever that is what a failure needs. */
 export function provideLocalRemedies(): void {
   const clusters = useClusters();
   const actions = useClusterActions();
+  provideRemedies((failure) => {
+    const cluster = clusters.current;
+    return (
+      cluster &&
+      signInRemedy(cluster, failure, () => (clusters.asking = { about: 'signIn', cluster: cluster.id }))
+    );
+  });
   provideRemedies((failure) => {
     const [cluster, endpoints] = [clusters.current, endpointsOf(failure)];
     if (cluster?.busy !== null || !cluster.nodes.some(({ clientUrl }) => endpoints.includes(clientUrl)))

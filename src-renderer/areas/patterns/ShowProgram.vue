@@ -2,7 +2,7 @@
 import { Code, Copy } from '@lucide/vue';
 import type { Site } from '@shared/contract/patterns';
 import { CLIENT_TTL } from '@shared/contract/playground';
-import { ref, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -19,6 +19,9 @@ const open = ref(false);
 const options = LANGUAGES.map((value) => ({ value, label: t(`patterns.program.names.${value}`) }));
 const language = ref<(typeof LANGUAGES)[number]>('go');
 const code = ref('');
+const mayBeSecured = computed(
+  () => connection.cluster?.security !== 'none' || connection.cluster.user !== null,
+);
 
 watch([open, language], async ([, wanted]) => {
   const endpoints =
@@ -41,7 +44,7 @@ watch([open, language], async ([, wanted]) => {
       <p class="text-ink-muted">
         {{ t('patterns.program.text') }}
         {{ site.pattern === 'discovery' ? t('patterns.program.servesNothing') : '' }}
-        {{ connection.remote && t('patterns.program.secured') }}
+        {{ mayBeSecured ? t('patterns.program.secured') : '' }}
       </p>
     </div>
     <div class="h-[55vh]">

@@ -330,6 +330,8 @@ export default {
     restore: 'Restore a snapshot into the cluster…',
     split: 'Split cluster…',
     links: 'Disturb links…',
+    signIn: 'Sign in to cluster…',
+    credentials: 'Show credentials of cluster…',
     onNode: '{node}: {action}',
     remove: 'Delete cluster…',
   },

@@ -19,6 +19,7 @@ import { useToolchain } from '../../../toolchain/toolchain';
 import { useClusters } from '../state/clusters';
 import { useFirstField } from '../../../ui/form/first-field';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
+import CreateSecurity from './CreateSecurity.vue';
 import CreateSize from './CreateSize.vue';
 import TuningFields from './TuningFields.vue';
 import NoEtcd from '../../../toolchain/NoEtcd.vue';
@@ -148,6 +149,7 @@ function unfold(fields: readonly DraftField[]): void {
           @update:model-value="chooseEtcd"
         />
       </UiField>
+      <CreateSecurity :security="draft.security" @change="(security) => change({ security })" />
       <UiDisclosure v-model:open="advanced" :label="t('local.create.advanced')">
         <TuningFields :draft="draft" :errors="errors" @change="change">
           <UiField

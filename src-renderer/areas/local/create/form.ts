@@ -1,5 +1,6 @@
 import { clusterName, type ClusterTuning, type CreateCluster } from '@shared/contract/local';
 import type { FailureCode, FailureValue } from '@shared/contract/base/failures';
+import type { ClusterSecurity } from '@shared/contract/local-security';
 import { DEFAULT_SIZE } from '@shared/local/defaults';
 import * as v from 'valibot';
 import type { Words } from '../../../i18n/text';
@@ -27,9 +28,10 @@ export interface Draft extends TuningDraft {
   /** Path of an installed etcd; '' means the preferred one. */
   readonly etcdPath: string;
   readonly firstPort: TypedNumber;
+  readonly security: ClusterSecurity;
 }
 
-export type DraftField = Exclude<keyof Draft, 'quotaUnit' | 'compaction'>;
+export type DraftField = Exclude<keyof Draft, 'quotaUnit' | 'compaction' | 'security'>;
 
 /** etcd's own defaults; the name is suggested by the engine. */
 export const emptyDraft: Draft = {
@@ -45,6 +47,7 @@ export const emptyDraft: Draft = {
   retention: '1h',
   extraFlags: '',
   firstPort: null,
+  security: 'none',
 };
 
 /** etcd refuses an election timeout below five heartbeats (`etcd --help`, --election-timeout). */
@@ -143,6 +146,7 @@ export function inputOf(draft: Draft): CreateCluster | null {
     etcdPath: draft.etcdPath === '' ? null : draft.etcdPath,
     tuning,
     firstPort: numberIn(draft.firstPort),
+    security: draft.security,
   };
 }
 

@@ -2,6 +2,7 @@
 import type { Cluster, SavedEntry } from '@shared/contract/local';
 import { awaitsDowngrade, raisedAlarms } from '@shared/contract/members';
 import { holdsData, isAlive, isDataDamaged, isDataGone } from '@shared/local/running';
+import { actsAsRoot } from '@shared/contract/local-security';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
@@ -64,9 +65,10 @@ const doubt = computed(() => {
   if (isMixed.value) return 'mixed';
   return haveForked(candidates.value.flatMap((view) => savedBy(view) ?? [])) ? 'forked' : null;
 });
-/** Authentication is off again once a node reports its status. */
+/** Whether the other nodes would be refused. Authentication is off again once a node reports its status. */
 const hasAuth = computed(
   () =>
+    !actsAsRoot(cluster) &&
     nodes.some(({ row }) => row?.hidStatus) &&
     !nodes.some(({ node, row }) => isAlive(node) && row?.status && !row.failure),
 );

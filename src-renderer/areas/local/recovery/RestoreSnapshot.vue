@@ -62,7 +62,10 @@ const words = computed(() => {
     lost: isBehind
       ? t('local.recovery.snapshot.lostUpTo', { last: formatNumber(last) })
       : t('local.recovery.snapshot.lost'),
-    hasAuth: hasAuth && cluster.nodes.length > 1 ? t('local.recovery.snapshot.hasAuth') : null,
+    hasAuth:
+      hasAuth && cluster.nodes.length > 1 && cluster.security !== 'mutual-tls'
+        ? t('local.recovery.snapshot.hasAuth')
+        : null,
     isDowngrading:
       isDowngrading && cluster.nodes.length > 1 ? t('local.recovery.snapshot.isDowngrading') : null,
     isTooLarge: size < quota ? null : t('local.recovery.snapshot.isTooLarge', sizes),

@@ -154,6 +154,8 @@ export function actions({ busy, act, run, select }: Runner) {
     /** Closes the connections between two nodes once. */
     dropLink: (cluster: string, between: [string, string]) =>
       act(`drop ${cluster}`, () => engine.local.dropLink({ cluster, between })),
+    signIn: (cluster: string, user: string, password: string) =>
+      act(`sign in ${cluster}`, () => engine.local.signIn({ cluster, user, password })),
     rename: (cluster: string, name: string) =>
       act(`rename ${cluster}`, () => engine.local.rename({ cluster, name })),
     /** Gives a stopped cluster another etcd, by its path. */

@@ -22,6 +22,8 @@ export type ClusterQuestion =
   | 'restore'
   | 'split'
   | 'links'
+  | 'signIn'
+  | 'credentials'
   | 'remove';
 /** What a dialog asks about one of its nodes. */
 export type NodeQuestion = 'nodeData' | 'moveNode' | 'replaceNode' | 'removeNode';

@@ -59,8 +59,7 @@ export default {
       '{node} is a learner. The recovery makes it the only voter. | {node} is a learner. The recovery makes it a voter, so the cluster will have {n} voters.',
     choose:
       'Quorate does not know which node has the most entries. Choose one that was up when the cluster last had a leader.',
-    hasAuth:
-      'Authentication is on. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
+    hasAuth: 'Authentication is on. The other nodes cannot join until you sign in as root. Then start them.',
     isDowngrading:
       'A downgrade is under way. The other nodes cannot join until you open a terminal and type: etcdctl downgrade cancel. Then start them.',
     hasAlarm: 'An alarm is active. If the recovered cluster keeps it, writes fail until you disarm it.',
@@ -98,7 +97,7 @@ export default {
       'Revisions continue after {revision}. Restart clients that watch keys: they would silently miss changes.',
     noChecksum: 'This file has no checksum, so damaged keys or values would go unnoticed.',
     hasAuth:
-      'Authentication is on in this file. The other nodes cannot join until you open a terminal and type: etcdctl --user root auth disable. Then start them.',
+      'Authentication is on in this file. Unless Quorate has the password that root has in it, sign in afterwards and start the other nodes.',
     hasAlarm: 'This file was saved during an alarm. The restored cluster refuses writes until you disarm it.',
     isTooLarge:
       'Its database is {size}, but the cluster’s quota is {quota}, so etcd will refuse writes. To raise the quota, stop the cluster and choose “Edit settings…”.',
