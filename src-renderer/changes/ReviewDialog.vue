@@ -10,7 +10,7 @@ import { connectionName } from '../connection/connection-name';
 import KubernetesWarning from '../connection/KubernetesWarning.vue';
 import { useConnection } from '../connection/current';
 import { toWriteIn } from '../connection/needs';
-import { rolesRefusal } from '../connection/refusal';
+import { refusalAt } from '../connection/refusal';
 import { isRecognised, recogniseStore } from '../connection/store-kind';
 import { t } from '../i18n/text';
 import UnfinishedJobs from '../jobs/UnfinishedJobs.vue';
@@ -84,11 +84,9 @@ function setCollisions(collisions: Collisions): void {
 
 const all = useConnection();
 const isTargetLocked = computed(() => target.value !== null && all.isReadOnly(target.value));
-const targetRefusal = computed(() => {
-  if (isTargetLocked.value) return t('ui.readOnly');
-  // Only the rights on the current connection are followed.
-  return isSameConnection(target.value, all.ref) ? rolesRefusal(toWriteIn(places.value.to?.prefix)) : null;
-});
+const targetRefusal = computed(
+  () => target.value && refusalAt(target.value, toWriteIn(places.value.to?.prefix)),
+);
 // A plan that was made for a locked connection has nothing to write with.
 watch(isTargetLocked, (isLocked) => {
   if (!isLocked && latest.value?.writing?.kind === 'readOnly') planAgain();

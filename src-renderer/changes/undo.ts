@@ -46,7 +46,7 @@ export function announceEnd(job: JobOf<'applyChange'>): void {
   });
 }
 
-/** Undoes exactly or not at all. A refusal opens the review, which names the keys that are in the way. */
+/** Undoes exactly or not at all. A refusal opens the review, which names the keys that are in the way, or offers to unlock. */
 async function undoNow(change: string): Promise<void> {
   if ((useJournal().find(change)?.total ?? 0) > MAX_UNREVIEWED) {
     reviewUndo(change);
@@ -65,5 +65,5 @@ async function undoNow(change: string): Promise<void> {
 
 function isRefusal(error: unknown): boolean {
   const code = failureOf(error)?.code;
-  return code === 'KEYS_CHANGED' || code === 'LEASE_ENDED';
+  return code === 'KEYS_CHANGED' || code === 'LEASE_ENDED' || code === 'READ_ONLY';
 }

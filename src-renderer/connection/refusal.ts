@@ -1,4 +1,6 @@
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { t } from '../i18n/text';
+import { isSameConnection } from './choice';
 import { useConnection } from './current';
 import { isMet, type Need } from './needs';
 
@@ -6,6 +8,13 @@ import { isMet, type Need } from './needs';
 export function writeRefusal(need?: Need): string | null {
   if (useConnection().readOnly) return t('ui.readOnly');
   return need ? rolesRefusal(need) : null;
+}
+
+/** As `writeRefusal`, for any connection. Only the roles on the current one are known. */
+export function refusalAt(connection: ConnectionRef, need: Need): string | null {
+  const all = useConnection();
+  if (all.isReadOnly(connection)) return t('ui.readOnly');
+  return isSameConnection(connection, all.ref) ? rolesRefusal(need) : null;
 }
 
 /** As `writeRefusal`, but only for the roles of the connection's user. */

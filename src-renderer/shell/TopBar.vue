@@ -32,7 +32,8 @@ const background = computed(() => {
     <ConnectionSwitcher />
     <button
       type="button"
-      class="mx-auto flex h-7 w-[min(340px,30vw)] min-w-28 items-center gap-2 rounded-md border border-line bg-surface px-2.5 text-sm text-ink-faint transition-colors duration-100 hover:border-line-strong hover:text-ink-muted"
+      class="mx-auto flex h-7 min-w-28 shrink-8 items-center gap-2 rounded-md border border-line bg-surface px-2.5 text-sm text-ink-faint transition-colors duration-100 hover:border-line-strong hover:text-ink-muted"
+      :class="connection.remote ? 'w-[min(340px,22vw)]' : 'w-[min(340px,30vw)]'"
       @click="emit('palette')"
     >
       <Search class="size-3.5 shrink-0" aria-hidden="true" />

@@ -224,7 +224,6 @@ watch(
       <p v-if="!ended" class="text-xs text-ink-faint">{{ t('keys.removeFolder.background') }}</p>
     </div>
     <form v-else :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
-      <ClusterLine :connection="connection" />
       <p
         class="max-h-32 overflow-y-auto rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text"
       >
@@ -237,6 +236,7 @@ watch(
       >
         <li v-for="range in within" :key="rangeText(range)"><KeyText :text="rangeText(range)" /></li>
       </ul>
+      <ClusterLine :connection="connection" />
       <UiBanner
         v-if="changed"
         tone="warn"

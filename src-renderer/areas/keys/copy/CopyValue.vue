@@ -6,7 +6,8 @@ import type { KeyValue } from '@shared/contract/keys';
 import { computed, shallowRef, useId, watch } from 'vue';
 import { announceChange } from '../../../changes/undo';
 import UnlockButton from '../../../connection/UnlockButton.vue';
-import { useConnection } from '../../../connection/current';
+import { toWriteIn, toWriteKey } from '../../../connection/needs';
+import { refusalAt } from '../../../connection/refusal';
 import { t } from '../../../i18n/text';
 import WriteCancel from '../../../members/WriteCancel.vue';
 import { useAttempt } from '../../../actions/attempt';
@@ -37,8 +38,7 @@ const { busy, error, attempt, conflicted, sender } = useAttempt({
 });
 watch(place, () => (error.value = null));
 
-const all = useConnection();
-const refusal = computed(() => (all.isReadOnly(to.value) ? t('ui.readOnly') : null));
+const refusal = computed(() => refusalAt(to.value, place.value ? toWriteKey(place.value.path) : toWriteIn()));
 
 const refused = shallowRef<{ readonly target: KeyPlace; readonly current: KeyValue | null } | null>(null);
 /** Only while the form names the key that was refused. */
