@@ -47,7 +47,7 @@ describe('the members of a remote cluster', () => {
     const status = (...flags: string[]) =>
       runCli(['status', `--endpoints=${cluster.node('n1').clientUrl}`, ...flags], { env: home.env() });
     const { stdout } = await status();
-    expect(stdout).toContain('1 of 3 members are up, 2 unknown');
+    expect(stdout).toContain('1 of 3 members up, 2 unknown');
     expect(stdout).toMatch(/^n3 +unknown +not asked/m);
     expect(JSON.parse((await status('--json')).stdout)).toMatchObject({ isHealthy: false });
   });

@@ -62,7 +62,7 @@ function saidOf(state: MembersState): readonly [string | undefined, ClusterParts
 
 it('one endpoint of a larger cluster does not look like a cluster of one', () => {
   const state = { ...sampleMembers([sampleRow(0)]), list: sampleList('n1', 'n2', 'n3') };
-  expect(partsOf(state)?.story[1]?.text).toBe('1 of 3 members are up, 2 unknown');
+  expect(partsOf(state)?.story[1]?.text).toBe('1 of 3 members up, 2 unknown');
   expect(partsOf(state)?.members.map(({ name, role }) => `${name} ${role}`)).toEqual([
     'n1 leader',
     'n2 unknown',

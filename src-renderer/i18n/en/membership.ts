@@ -13,7 +13,7 @@ export default {
     lost: 'A quorum needs {needed}, and only {up} would be up. The cluster would stop taking writes.',
   },
   summary: {
-    up: '{up} of {n} member is up | {up} of {n} members are up',
+    up: '{up} of {n} member up | {up} of {n} members up',
     unknown: '{up}, {n} unknown',
   },
   unasked: {
@@ -84,6 +84,7 @@ export default {
       'It leads now. If Quorate reaches it and another voter, it hands over first. Otherwise writes wait for an election.',
     endpoint: 'Its endpoint is removed from this connection.',
     onlyEndpoint: 'This connection has no other endpoint, and would no longer reach the cluster.',
+    repairFirst: 'Repair or remove the members that are down first.',
     onlyVoter: 'It is the only voting member, so it cannot leave.',
     submit: 'Remove member',
     done: '{member} was removed',

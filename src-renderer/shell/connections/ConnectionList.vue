@@ -3,6 +3,7 @@ import { ArrowRight, SearchX } from '@lucide/vue';
 import { computed, ref, useTemplateRef, watch } from 'vue';
 import { isSameConnection, nameOf } from '../../connection/choice';
 import { type Connection, useConnection } from '../../connection/current';
+import { useRemotes } from '../../connection/remotes';
 import { t } from '../../i18n/text';
 import { useColumns } from '../../lists/columns';
 import { useHeldList } from '../../lists/held-list';
@@ -24,6 +25,7 @@ import { useOverview } from './overview';
 /** All clusters of this machine and all connections to others, with the health of each, to search, compare and clear up. */
 const open = defineModel<boolean>('open', { required: true });
 const connection = useConnection();
+const remotes = useRemotes();
 const knownOf = useOverview();
 const menus = useAreas().flatMap(({ clusterKind }) =>
   clusterKind ? [{ kind: clusterKind.kind, of: clusterKind.useMenu() }] : [],
@@ -73,7 +75,7 @@ const menuOf = (each: Connection): readonly MenuItem[] => [
 </script>
 
 <template>
-  <UiDialog v-model:open="open" :title="t('shell.connection.list')" size="lg">
+  <UiDialog v-model:open="open" :title="t('shell.connection.list')" size="xl">
     <div class="flex h-[min(420px,60vh)] flex-col gap-2">
       <UiSearchInput
         ref="field"
@@ -113,6 +115,11 @@ const menuOf = (each: Connection): readonly MenuItem[] => [
       </div>
     </div>
     <template #footer>
+      <UiButton @click="remotes.asking = { about: 'import' }">{{ t('connections.command.import') }}</UiButton>
+      <UiButton :disabled="remotes.connections.length === 0" @click="remotes.asking = { about: 'export' }">
+        {{ t('connections.command.exportAll') }}
+      </UiButton>
+      <span class="flex-1" />
       <template v-if="chosen">
         <UiMenu
           :label="t('shell.connection.actions', { name: chosen.name })"

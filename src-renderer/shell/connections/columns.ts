@@ -20,8 +20,8 @@ export type ConnectionColumn = (typeof connectionColumns)[number];
 
 const looks: Readonly<Record<ConnectionColumn, Omit<Column<string>, 'id' | 'title'>>> = {
   name: { width: 130, grows: 2, names: true },
-  place: { width: 64, extra: true },
-  state: { width: 140 },
+  place: { width: 64 },
+  state: { width: 150 },
   leader: { width: 84, grows: 1 },
   size: { width: 72, figures: true },
   alarms: { width: 84 },

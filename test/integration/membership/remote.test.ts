@@ -1,6 +1,9 @@
 import { healthOf } from '@shared/health/health';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { LiveValue } from '../../../src-main/base/live';
+import { silentLog } from '../../../src-main/base/log';
 import { tryAddresses } from '../../../src-main/members/addresses';
+import { ConnectionsOverview } from '../../../src-main/members/overview';
 import { startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { remoteOf } from '../../support/etcd/remote';
 import { membershipOf, planMember } from '../../support/etcd/remote-membership';
@@ -97,6 +100,30 @@ describe('the members of a remote cluster', () => {
       'answers',
       'failed',
     ]);
+  });
+
+  it('are summed up beside those of other connections, without being polled', async () => {
+    const endpoints = {
+      one: cluster.endpoints.slice(0, 1),
+      all: cluster.endpoints,
+      dead: cluster.endpoints.slice(2),
+    };
+    const sources = new Map(Object.entries(endpoints).map(([id, each]) => [id, connect(each).members]));
+    const members = (id: string) => sources.get(id) ?? expect.unreachable();
+    const overview = new ConnectionsOverview({
+      remotes: { state: new LiveValue({ connections: [...sources.keys()].map((id) => ({ id })) }), members },
+      clusters: { state: new LiveValue({ clusters: [], unreadable: [] }) },
+      connections: { members: () => expect.unreachable() },
+      log: silentLog,
+    });
+    onTestFinished(() => overview.dispose());
+    await until('all are asked', () => overview.state.value.length === 3);
+    expect(overview.state.value.map(({ glance }) => glance)).toMatchObject([
+      { up: 1, total: 3, unasked: 2, alarms: [], leader: expect.stringMatching(/^n[12]$/) as unknown },
+      { up: 2, total: 3, unasked: 0, dbSize: expect.any(Number) as unknown },
+      { outage: 'unreachable', versions: [] },
+    ]);
+    expect(members('all').state.value.rows).toEqual([]);
   });
 
   it('keep a voter that the quorum needs, and let the dead one go', async () => {

@@ -1,4 +1,6 @@
+import { tmpdir } from 'node:os';
 import { silentLog } from '../../../src-main/base/log';
+import { Link } from '../../../src-main/connections/link';
 import type { ConnectionRecord } from '../../../src-main/connections/records';
 import { Remote } from '../../../src-main/connections/remote';
 import { systemTls } from '../../../src-main/etcd/tls/security';
@@ -15,8 +17,18 @@ export function remoteOf(endpoints: readonly string[], more: Partial<ConnectionR
       password: null,
       roundTripMs: 0,
       tls: systemTls,
+      access: 'read-write',
+      namespace: '',
+      route: { kind: 'direct' },
+      secrets: {},
       ...more,
     },
-    { password: () => Promise.resolve(''), intervalMs: () => 1000, log: silentLog },
+    {
+      password: () => Promise.resolve(''),
+      link: (record) => new Link(record, () => Promise.resolve({}), { dataFolder: tmpdir(), log: silentLog }),
+      isReadOnly: ({ access }) => access === 'read-only',
+      intervalMs: () => 1000,
+      log: silentLog,
+    },
   );
 }

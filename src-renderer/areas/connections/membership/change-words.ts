@@ -47,6 +47,8 @@ export function changeWords(
     case 'remove': {
       if (after.voters === 0)
         return { facts: [], warnings: [t('membership.remove.onlyVoter')], isRefused: true };
+      if (member.isVoter && after.kind === 'lost')
+        return { facts: [], warnings: [...risk, t('membership.remove.repairFirst')], isRefused: true };
       const isOnlyWay = endpoints.every((endpoint) => member.endpoints.includes(endpoint));
       return {
         facts: [
@@ -55,15 +57,14 @@ export function changeWords(
           ...(member.endpoints.length > 0 && !isOnlyWay ? [t('membership.remove.endpoint')] : []),
         ],
         warnings: [...risk, ...(isOnlyWay ? [t('membership.remove.onlyEndpoint')] : [])],
-        isRefused: member.isVoter && after.kind === 'lost',
+        isRefused: false,
       };
     }
   }
 }
 
 function afterText({ voters, up }: QuorumEffect): string {
-  const { quorum, even } = quorumWords(voters, up < voters);
-  return inTurn([t('membership.quorum.after', { quorum }), ...(even ? [even] : [])]);
+  return t('membership.quorum.after', { quorum: quorumWords(voters, up < voters).quorum });
 }
 
 function riskText(kind: 'unsure' | 'lost', { needed, up, unknown }: QuorumEffect): string {
