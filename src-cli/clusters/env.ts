@@ -40,8 +40,7 @@ export const env: Run<Options> = async (invocation) => {
     const found = await engine.etcdctl.environment({ connection }, { signal });
     const own = connection.kind === 'local' ? await engine.local.password(connection, { signal }) : null;
     const given = choice.user === null ? null : choice.password;
-    const saved = choice.cluster ? undefined : known.connections.find(({ name }) => name === choice.name);
-    return { ...found, saved, password: own?.password ?? given };
+    return { ...found, saved: choice.saved, password: own?.password ?? given };
   });
   await confirmUnguarded(saved, invocation);
   const all = {
