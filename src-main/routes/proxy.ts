@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream';
 import type { Address } from '@shared/contract/connections';
 import { proxySecret } from '@shared/contract/route-secrets';
 import type { HopReport, RouteSettings } from '@shared/contract/routes';
-import { errorText, Failure } from '../base/failure';
+import { errorText, Failure, isFailure } from '../base/failure';
 import { requestTunnel } from '../base/http-tunnel';
 import { type Carrier, inTime, singleHop, streamOf, tooSlow } from './carrier/carrier';
 import { RetryGate } from './carrier/retry-gate';
@@ -50,6 +50,7 @@ export class ProxyCarrier implements Carrier {
     return singleHop({ kind: this.#proxy.kind, name: this.#hop }, async () => {
       const reached = await this.#reach(target, signal);
       if (!(reached instanceof Failure)) reached.destroy();
+      else if (reached.code === 'ROUTE_UNREACHABLE') throw reached;
     });
   }
 
@@ -57,7 +58,7 @@ export class ProxyCarrier implements Carrier {
     // It holds nothing between two connections.
   }
 
-  /** Throws what is wrong with the proxy, and returns what is wrong with the target. */
+  /** Throws what is wrong with the proxy, and returns what may be wrong with the target alone. */
   async #reach(target: Address, signal: AbortSignal): Promise<Duplex | Failure> {
     const [proxy, password, hop] = [this.#proxy, this.#password, this.#hop];
     if ('path' in target) throw new Failure('ROUTE_NEEDS_SSH', {});
@@ -74,6 +75,8 @@ export class ProxyCarrier implements Carrier {
         return this.#targetFailure(answer, addressText(target));
       } catch (error) {
         socket.destroy();
+        // The proxy may be waiting for a dead target, which must not hold up the other targets.
+        if (isFailure(error) && error.code === 'ROUTE_UNREACHABLE') return error;
         throw error;
       }
     });

@@ -34,7 +34,7 @@ export class SignIn {
       this.#wanted = methods;
       return null;
     }
-    if (!('password' in proof)) return proof.methods[this.#tries++] ?? null;
+    if (!('password' in proof)) return this.#nextKey(proof);
     if (this.#tries++ > 0) return null;
     return method === 'password'
       ? { type: 'password', username, ...proof }
@@ -48,6 +48,13 @@ export class SignIn {
     if ('password' in this.#proof) return new Failure('ROUTE_PASSWORD_REFUSED', { hop });
     const { problem } = this.#proof;
     return problem?.code === 'SSH_KEY_LOCKED' ? problem : new Failure('SSH_KEY_REFUSED', { hop });
+  }
+
+  #nextKey({ methods }: Offer): AnyAuthMethod | null {
+    // After an agent's key, the library does not pass on that the host wants a second factor. An empty try finds out.
+    const last: AnyAuthMethod[] =
+      methods.at(-1)?.type === 'agent' ? [{ type: 'none', username: this.#host.user }] : [];
+    return [...methods, ...last][this.#tries++] ?? null;
   }
 
   /** Hosts that check passwords with PAM often ask this way. Any further question is for a second factor. */

@@ -154,6 +154,21 @@ test('the agent signs in, and of its many keys the chosen one comes first', asyn
   expect(await open(byAgent, {}, agent).failure()).toMatchObject({ code: 'SSH_NO_KEY' });
   add(sshd.keyFile);
   expect(await open(byAgent, {}, agent).echo()).toBe('hello');
+  const twoSteps = await forTest(
+    TestSshd.start({
+      config: [
+        'AuthenticationMethods publickey,password',
+        'PasswordAuthentication yes',
+        'PermitRootLogin yes',
+      ],
+    }),
+  );
+  twoSteps.trustIn(home.folder);
+  add(twoSteps.keyFile);
+  expect(await open(through({ ...twoSteps.host, signIn: 'agent' }), {}, agent).failure()).toMatchObject({
+    code: 'SSH_OTHER_SIGN_IN',
+    data: { methods: ['password'] },
+  });
 
   const others = ['1', '2', '3'].map((name) => join(home.folder, name));
   for (const path of others) makeKey(path);
