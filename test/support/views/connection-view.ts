@@ -10,7 +10,13 @@ export type ConnectionField =
   | 'CA certificate'
   | 'Client certificate'
   | 'Client key'
-  | 'Server name';
+  | 'Server name'
+  | 'SSH host'
+  | 'SSH password'
+  | 'Key file'
+  | 'Namespace';
+
+type ConnectionChoice = 'Connect through' | 'Access' | 'Sign in with';
 
 /** What a user sees of remote connections, and does with them, using roles and names only. */
 export class ConnectionView {
@@ -38,7 +44,20 @@ export class ConnectionView {
   }
 
   field(label: ConnectionField): Locator {
-    return this.dialog.getByLabel(label, { exact: true });
+    return this.dialog.getByLabel(label, { exact: true }).and(this.page.locator('input, textarea'));
+  }
+
+  choice(label: ConnectionChoice): Locator {
+    return this.dialog.getByRole('combobox', { name: label }).last();
+  }
+
+  async choose(label: ConnectionChoice, option: string): Promise<void> {
+    await this.choice(label).click();
+    await this.page.getByRole('option').filter({ has: this.page.getByText(option, { exact: true }) }).click();
+  }
+
+  get hostKeyQuestion(): Locator {
+    return this.page.getByRole('dialog', { name: /^Trust the SSH host / });
   }
 
   async type(fields: Readonly<Partial<Record<ConnectionField, string>>>): Promise<void> {
@@ -117,4 +136,8 @@ const labels: readonly ConnectionField[] = [
   'Client certificate',
   'Client key',
   'Server name',
+  'SSH host',
+  'SSH password',
+  'Key file',
+  'Namespace',
 ];
