@@ -155,9 +155,9 @@ describe('an export', () => {
 
   it('never replaces a saved connection, and says which are saved already', () => {
     const other = { ...prod, name: 'PROD', namespace: '/x/' };
-    expect(previewImport(exported(other, { ...prod, name: 'live' }), [prod]).entries).toMatchObject([
+    expect(previewImport(exported(prod, other), [prod]).entries).toMatchObject([
+      { name: 'prod', savedAs: 'prod' },
       { name: 'PROD', savedAs: null, settings: { name: 'PROD 2' } },
-      { name: 'live', savedAs: 'prod' },
     ]);
   });
 

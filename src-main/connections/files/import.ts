@@ -6,7 +6,12 @@ import {
   type FileEntry,
   type ImportPreview,
 } from '@shared/contract/connection-files';
-import { connectionColours, type ConnectionDraft, connectionDraft } from '@shared/contract/connections';
+import {
+  connectionColours,
+  type ConnectionDraft,
+  connectionDraft,
+  type PemPart,
+} from '@shared/contract/connections';
 import { colourNumber } from '@shared/connection-colour';
 import { freeName, startingAccess } from '@shared/new-connection';
 import * as v from 'valibot';
@@ -64,32 +69,45 @@ function sourceOf({ name, content }: ConnectionFile): ConnectionSource {
 }
 
 function entriesOf(source: ConnectionSource, saved: readonly ConnectionSettings[]): FileEntry[] {
-  const taken = saved.map(({ name }) => name);
   const known = new Map(saved.map((each) => [identityOf(each), each.name]));
-  return source.entries.map((entry) => {
-    const name = source.nameOf(entry).trim().slice(0, 200);
-    const embedded = new Set<string>();
-    const check: Keep = (file, content) => {
-      embedded.add(file);
-      return partsOf(pemOf(content)).length > 0 ? file : '';
-    };
-    try {
-      const draft = draftOf(source, entry, check);
-      const settings = v.parse(connectionSettings, { ...draft, name: freeName(draft.name, taken) });
-      taken.push(settings.name);
-      const listed = { name, settings, savedAs: known.get(identityOf(settings)) ?? null };
-      if (runsProgram(settings)) return { kind: 'runs', ...listed };
-      const failure = unreadableFile(settings, embedded);
-      if (failure) return { kind: 'incomplete', ...listed, failure };
-      const hasKey = [...embedded].some((file) => file.includes('key'));
-      const hasSecrets = hasKey || draft.password !== null || Object.keys(draft.secrets ?? {}).length > 0;
-      return { kind: 'ready', ...listed, hasSecrets };
-    } catch (error) {
-      if (!v.isValiError(error)) throw error;
-      // Only the path: valibot's message quotes the value, which can be a secret.
-      return { kind: 'invalid', name, field: v.getDotPath(error.issues[0]) ?? '' };
-    }
-  });
+  const entries = source.entries.map((entry) => entryOf(source, entry, known));
+  const valid = entries.filter((entry) => entry.kind !== 'invalid');
+  const taken = saved.map(({ name }) => name);
+  // Those that are saved already are rarely imported, so the others get the names first.
+  for (const { settings } of valid.toSorted(
+    (a, b) => Number(a.savedAs !== null) - Number(b.savedAs !== null),
+  )) {
+    settings.name = freeName(settings.name, taken);
+    taken.push(settings.name);
+  }
+  return entries;
+}
+
+/** `known` has the names of the saved connections by `identityOf`. */
+function entryOf(source: ConnectionSource, entry: unknown, known: ReadonlyMap<string, string>): FileEntry {
+  const name = source.nameOf(entry).trim().slice(0, 200);
+  /** What each embedded file is for. Its name stands in for the path that it gets on import. */
+  const embedded = new Map<string, readonly PemPart[]>();
+  const check: Keep = (file, content) => {
+    const parts = partsOf(pemOf(content));
+    embedded.set(file, parts);
+    return parts.length > 0 ? file : '';
+  };
+  try {
+    const draft = draftOf(source, entry, check);
+    const settings = v.parse(connectionSettings, draft);
+    const listed = { name, settings, savedAs: known.get(identityOf(settings)) ?? null };
+    if (runsProgram(settings)) return { kind: 'runs', ...listed };
+    const failure = unreadableFile(settings, embedded);
+    if (failure) return { kind: 'incomplete', ...listed, failure };
+    const hasKey = [...embedded.values()].flat().includes('key');
+    const hasSecrets = hasKey || draft.password !== null || Object.keys(draft.secrets ?? {}).length > 0;
+    return { kind: 'ready', ...listed, hasSecrets };
+  } catch (error) {
+    if (!v.isValiError(error)) throw error;
+    // Only the path: valibot's message quotes the value, which can be a secret.
+    return { kind: 'invalid', name, field: v.getDotPath(error.issues[0]) ?? '' };
+  }
 }
 
 /** Throws valibot's error for an entry that describes no valid connection. */
@@ -115,7 +133,10 @@ function runsProgram({ route, tls }: ConnectionSettings): boolean {
 }
 
 /** Why the certificates that a connection names by path cannot be used here; null when they can. */
-function unreadableFile({ tls }: ConnectionSettings, embedded: ReadonlySet<string>): FailureValue | null {
+function unreadableFile(
+  { tls }: ConnectionSettings,
+  embedded: ReadonlyMap<string, unknown>,
+): FailureValue | null {
   const onDisk = (path: string | null) => (path === null || embedded.has(path) ? null : withHome(path));
   try {
     readCertificates({ ca: onDisk(tls.ca), certificate: onDisk(tls.certificate), key: onDisk(tls.key) });

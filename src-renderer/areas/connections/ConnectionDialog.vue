@@ -4,7 +4,7 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionSettings } from '@shared/contract/connection-files';
 import { connectionColours, type RemoteConnection } from '@shared/contract/connections';
 import { freeName } from '@shared/new-connection';
-import { computed, ref, shallowRef, toRefs, useId, watch } from 'vue';
+import { computed, nextTick, ref, shallowRef, toRefs, useId, watch } from 'vue';
 import { failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
@@ -156,25 +156,32 @@ const first = computed(() => {
   return connection?.user ? 'password' : 'user';
 });
 
+/** The form may be longer than the dialog. */
+async function revealMistake(): Promise<void> {
+  mistakes.showAll();
+  await nextTick();
+  document.getElementById(formId)?.querySelector('[role=alert]')?.scrollIntoView({ block: 'center' });
+}
+
 function startTest(): void {
   // A test needs no name.
   const draft = draftOf({ ...form.value, name: '' }, t('connections.form.namePlaceholder'));
   if (draft) void test.start(connection?.id ?? null, draft);
-  else mistakes.showAll();
+  else void revealMistake();
 }
 
 async function save(then: 'save' | 'connect'): Promise<void> {
-  mistakes.showAll();
   const sent = form.value;
   const draft = draftOf(sent, defaultName.value ?? undefined);
-  if (!draft || saving.value) return;
+  if (saving.value) return;
+  if (!draft) return revealMistake();
   saving.value = then;
   const isShown = connection !== null && current.remote?.id === connection.id;
   const outcome = await remotes.save(connection?.id ?? null, draft);
   saving.value = null;
   if (!outcome.ok) {
     mistakes.refuse(outcome.error, sent);
-    return;
+    return revealMistake();
   }
   open.value = false;
   discard();

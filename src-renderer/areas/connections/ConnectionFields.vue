@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { connectionColours } from '@shared/contract/connections';
-import { computed, onMounted, useTemplateRef } from 'vue';
+import { computed, onMounted, ref, useTemplateRef, watchEffect } from 'vue';
 import { formatList, inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiColourPicker from '../../ui/form/UiColourPicker.vue';
@@ -86,6 +86,10 @@ const rows = computed(() =>
   Math.min(8, Math.max(form.route.kind === 'direct' ? 3 : 2, form.endpoints.split('\n').length)),
 );
 
+/** The etcd of Kubernetes has no users. Once the fields are in view they stay, since the user may be typing in them. */
+const needsUser = ref(false);
+watchEffect(() => (needsUser.value ||= form.user !== '' || form.password !== '' || 'user' in errors));
+
 const endpointsHint = computed(() => {
   if (form.route.kind === 'direct') return t('connections.form.endpointsHint');
   return t(form.route.kind === 'kubectl' ? 'routes.endpointsHint.pod' : 'routes.endpointsHint.far');
@@ -159,6 +163,7 @@ const passwordHint = computed(() => {
       <slot name="reports" />
     </div>
     <UiField
+      v-if="needsUser || !form.route.preset"
       v-slot="field"
       data-field="user"
       :label="t('connections.form.user')"
@@ -172,6 +177,7 @@ const passwordHint = computed(() => {
       />
     </UiField>
     <UiField
+      v-if="needsUser || !form.route.preset"
       v-slot="field"
       data-field="password"
       :label="t('connections.form.password')"

@@ -254,7 +254,6 @@ export default {
     },
     untold: 'The members answer but do not show this user their status',
     up: '{up} of {n} endpoint answers | {up} of {n} endpoints answer',
-    unasked: '{answering}, and 1 more member is not shown | {answering}, and {n} more members are not shown',
     detail: 'Member {name}',
   },
 

@@ -53,7 +53,10 @@ export class ConnectionView {
 
   async choose(label: ConnectionChoice, option: string): Promise<void> {
     await this.choice(label).click();
-    await this.page.getByRole('option').filter({ has: this.page.getByText(option, { exact: true }) }).click();
+    await this.page
+      .getByRole('option')
+      .filter({ has: this.page.getByText(option, { exact: true }) })
+      .click();
   }
 
   get hostKeyQuestion(): Locator {

@@ -34,7 +34,6 @@ const options = computed(() =>
     .filter(({ alias, hostName }) =>
       `${alias} ${hostName}`.toLowerCase().includes(search.value.toLowerCase()),
     )
-    .filter(({ alias }) => alias !== host.value.address)
     .slice(0, 100)
     .map((each) => ({ value: each.alias, label: each.alias, hint: whereIs(each) })),
 );
@@ -76,7 +75,7 @@ const isPassword = computed(() => host.value.signIn === 'password');
         v-bind="field"
         mono
         below
-        completes
+        :completes="options.length === 0"
         :options="options"
         :list-label="t('routes.ssh.hosts')"
         :placeholder="t('routes.ssh.hostPlaceholder')"
