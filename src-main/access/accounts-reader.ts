@@ -52,11 +52,13 @@ export class AccountsReader implements Disposable {
   /** Takes in `count` changes of our own to these users and roles. Reads the others only if somebody else changed some. Never fails. */
   update(names: Names, count: number): Promise<void> {
     return this.#inTurn(async () => {
-      const [known, status] = [this.#current(), await this.#status()];
+      const status = await this.#status();
+      const known = this.#current();
+      // A look may have read the changes already.
+      if (known?.isAuthEnabled === status.enabled && this.#isAt(status)) return;
       const expected = this.#revision === null ? null : this.#revision + BigInt(count);
       const isOwnRights = known?.self && names.users.has(known.self);
-      if (!known || isOwnRights || known.isAuthEnabled !== status.enabled || status.revision !== expected)
-        await this.#readAll(status);
+      if (!known?.isComplete || isOwnRights || status.revision !== expected) await this.#readAll(status);
       else this.#publish(status, await readAgain(this.#client, known, names, this.#ended.signal));
     });
   }
@@ -74,9 +76,12 @@ export class AccountsReader implements Disposable {
     const status = await this.#status();
     // The answer may have shown another cluster.
     const kept = this.#current();
-    const isSame = status.revision !== null && status.revision === this.#revision;
-    if (isSame && kept?.isAuthEnabled === status.enabled) this.#publish(status, kept);
+    if (kept?.isAuthEnabled === status.enabled && this.#isAt(status)) this.#publish(status, kept);
     else await this.#readAll(status);
+  }
+
+  #isAt({ revision }: AuthStatus): boolean {
+    return revision !== null && revision === this.#revision;
   }
 
   #status(): Promise<AuthStatus> {

@@ -1,4 +1,5 @@
 import { toText } from '@shared/bytes';
+import { envText } from '@shared/env-text';
 
 interface Service {
   readonly endpoints: readonly string[];
@@ -9,20 +10,12 @@ interface Service {
   readonly prefix: Uint8Array;
 }
 
-/** The lines of a .env file, under the names that etcdctl reads. Shells, Docker Compose and dotenv read them alike. */
+/** The lines of a .env file, under the names that etcdctl reads. */
 export function serviceEnv({ endpoints, ca, user, prefix }: Service): string {
-  const variables = {
-    ETCD_PREFIX: toText(prefix),
+  return envText({
+    ...(prefix.length > 0 && { ETCD_PREFIX: toText(prefix) }),
     ETCDCTL_ENDPOINTS: endpoints.join(','),
-    ETCDCTL_CACERT: ca ?? '',
+    ...(ca !== null && { ETCDCTL_CACERT: ca }),
     ETCDCTL_USER: user,
-  };
-  return Object.entries(variables)
-    .flatMap(([name, value]) => (value === '' ? [] : [`${name}=${quoted(value)}\n`]))
-    .join('');
-}
-
-function quoted(value: string): string {
-  if (/^[\w@%+:,./-]+$/.test(value)) return value;
-  return value.includes("'") ? `"${value.replace(/["\\$`]/g, '\\$&')}"` : `'${value}'`;
+  });
 }

@@ -36,6 +36,9 @@ const searchField = useTemplateRef<{ readonly focus: () => void }>('searchField'
 const { busy, error, attempt } = useAttempt();
 const refresh = () => void attempt(() => engine.access.refresh({ connection }));
 
+const whoActs = computed(() =>
+  accounts.value?.isAuthEnabled ? t('access.signedIn', { name: accounts.value.self ?? '' }) : t('access.offText'),
+);
 const tabs = computed(() =>
   accountKinds.map((id) => ({
     id,
@@ -78,8 +81,8 @@ registerCommands(() => {
         <UiBadge :tone="accounts.isAuthEnabled ? 'ok' : 'warn'" role="status">{{
           t(accounts.isAuthEnabled ? 'access.isOn' : 'access.isOff')
         }}</UiBadge>
-        <span class="w-0 flex-1 truncate text-sm text-ink-muted">{{
-          accounts.isAuthEnabled ? t('access.signedIn', { name: accounts.self ?? '' }) : t('access.offText')
+        <span class="w-0 flex-1 truncate text-sm text-ink-muted" :data-hint="whoActs">{{
+          whoActs
         }}</span>
         <ActionButtons :items="actions.cluster.menu(accounts, ['holders', 'service', 'enable', 'disable'])" />
       </template>

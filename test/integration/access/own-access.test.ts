@@ -1,7 +1,11 @@
-import { describe, expect, it } from 'vitest';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { systemTls } from '../../../src-main/etcd/tls/security';
 import { openAccess } from '../../support/access';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
-import { enableAuth } from '../../support/etcd/secured';
+import { enableAuth, startTlsCluster } from '../../support/etcd/secured';
 import { forTest } from '../../support/for-test';
 
 describe.each(etcdFolders())("the connection's own access in etcd $version", ({ folder }) => {
@@ -69,4 +73,22 @@ describe.each(etcdFolders())("the connection's own access in etcd $version", ({ 
     const { isComplete, users, roles } = await accounts();
     expect([isComplete, names(users), names(roles)]).toEqual([false, ['alice'], ['alices']]);
   });
+});
+
+it('a connection by certificate stays its user when authentication is turned on, if that has the role root', async () => {
+  const files = await mkdtemp(join(tmpdir(), 'quorate-access-'));
+  onTestFinished(() => rm(files, { recursive: true }));
+  const { cluster, endpoint, ca, client } = await startTlsCluster(files);
+  onTestFinished(() => cluster.dispose());
+  const tls = { ...systemTls, ca, certificate: client.certificate, key: client.key };
+  const { access, connection, accounts, read } = await openAccess({ endpoints: [endpoint], tls });
+  for (const user of ['root', 'somebody']) await access.addUser({ connection, user, password: null, roles: [] });
+
+  const enable = () => access.enableAuth({ connection, rootPassword: null });
+  await expect(enable()).rejects.toMatchObject({ code: 'AUTH_TURNED_BACK' });
+  await access.grantRole({ connection, user: 'somebody', role: 'root' });
+  expect(await accounts()).toMatchObject({ isAuthEnabled: false });
+  await enable();
+  await read();
+  expect(await accounts()).toMatchObject({ isAuthEnabled: true, self: 'somebody' });
 });
