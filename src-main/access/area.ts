@@ -22,7 +22,7 @@ import { serviceEnv } from './service-env';
 
 interface Needs {
   readonly connections: Pick<Connections, 'client' | 'specOfAll'>;
-  readonly remotes: Pick<RemoteConnections, 'signIn' | 'endpointsOf'>;
+  readonly remotes: Pick<RemoteConnections, 'signIn' | 'recordOf'>;
   readonly clusters: Pick<LocalClusters, 'setUser'>;
   readonly commands: Recorder;
 }
@@ -85,7 +85,7 @@ export function accessArea({ connections, remotes, clusters, commands }: Needs, 
   /** A service dials the endpoints as the user typed them, and has no use for a file of this machine unless it runs here. */
   async function addressOf(connection: ConnectionRef) {
     if (connection.kind === 'remote')
-      return { endpoints: remotes.endpointsOf(connection.id) ?? [], ca: null };
+      return { endpoints: remotes.recordOf(connection.id)?.endpoints ?? [], ca: null };
     const { endpoints, tls } = await connections.specOfAll(connection);
     return { endpoints, ca: tls?.ca ?? null };
   }

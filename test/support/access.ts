@@ -66,7 +66,9 @@ export async function openAccess(spec: Pick<ConnectionSpec, 'endpoints'> & Parti
     /** The lines of the etcdctl log. */
     async commands(): Promise<string[]> {
       const query = { connection: null, area: 'access', search: '' } as const;
-      const { view, length } = await first((options) => client.etcdctl.open(query, options));
+      const list = await (await client.etcdctl.open(query, { signal })).next();
+      assert(!list.done);
+      const { view, length } = list.value;
       const { rows } = await client.etcdctl.rows({ view, from: 0, to: length });
       return rows.map(({ start }) => start);
     },

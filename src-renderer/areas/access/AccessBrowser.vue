@@ -17,8 +17,8 @@ import UiTabs from '../../ui/UiTabs.vue';
 import { formatNumber } from '../../words/format';
 import { useAccessActions } from './access-actions';
 import AccountList from './AccountList.vue';
-import { useAccounts } from './accounts';
-import { accountKinds, useAccessChoice } from './choice';
+import { useAccounts } from './accounts/accounts';
+import { accountKinds, useAccessChoice } from './accounts/choice';
 import { provideDialogs } from './dialogs/open-dialog';
 import ActionButtons from './panes/ActionButtons.vue';
 import RolePane from './panes/RolePane.vue';
@@ -37,7 +37,9 @@ const { busy, error, attempt } = useAttempt();
 const refresh = () => void attempt(() => engine.access.refresh({ connection }));
 
 const whoActs = computed(() =>
-  accounts.value?.isAuthEnabled ? t('access.signedIn', { name: accounts.value.self ?? '' }) : t('access.offText'),
+  accounts.value?.isAuthEnabled
+    ? t('access.signedIn', { name: accounts.value.self ?? '' })
+    : t('access.offText'),
 );
 const tabs = computed(() =>
   accountKinds.map((id) => ({
@@ -81,9 +83,7 @@ registerCommands(() => {
         <UiBadge :tone="accounts.isAuthEnabled ? 'ok' : 'warn'" role="status">{{
           t(accounts.isAuthEnabled ? 'access.isOn' : 'access.isOff')
         }}</UiBadge>
-        <span class="w-0 flex-1 truncate text-sm text-ink-muted" :data-hint="whoActs">{{
-          whoActs
-        }}</span>
+        <span class="w-0 flex-1 truncate text-sm text-ink-muted" :data-hint="whoActs">{{ whoActs }}</span>
         <ActionButtons :items="actions.cluster.menu(accounts, ['holders', 'service', 'enable', 'disable'])" />
       </template>
       <UiIconButton

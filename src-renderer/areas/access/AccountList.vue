@@ -13,8 +13,8 @@ import UiBadge from '../../ui/UiBadge.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import { copyAnnounced } from '../../words/announce';
 import { formatNumber } from '../../words/format';
-import { type AccountKind, useAccessChoice } from './choice';
-import { type AccountRow, rowsOf } from './rows';
+import { type AccountKind, useAccessChoice } from './accounts/choice';
+import { type AccountRow, rowsOf } from './accounts/rows';
 
 /** The users or the roles whose row contains the search. */
 const { kind, accounts, search, actions } = defineProps<{

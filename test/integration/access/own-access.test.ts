@@ -82,7 +82,8 @@ it('a connection by certificate stays its user when authentication is turned on,
   onTestFinished(() => cluster.dispose());
   const tls = { ...systemTls, ca, certificate: client.certificate, key: client.key };
   const { access, connection, accounts, read } = await openAccess({ endpoints: [endpoint], tls });
-  for (const user of ['root', 'somebody']) await access.addUser({ connection, user, password: null, roles: [] });
+  for (const user of ['root', 'somebody'])
+    await access.addUser({ connection, user, password: null, roles: [] });
 
   const enable = () => access.enableAuth({ connection, rootPassword: null });
   await expect(enable()).rejects.toMatchObject({ code: 'AUTH_TURNED_BACK' });

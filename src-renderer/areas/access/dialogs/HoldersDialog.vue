@@ -9,7 +9,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiBadge from '../../../ui/UiBadge.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { useAccounts } from '../accounts';
+import { useAccounts } from '../accounts/accounts';
 import FirstRows from '../fields/FirstRows.vue';
 import { readRange } from '../fields/range-form';
 import RangeFields from '../fields/RangeFields.vue';

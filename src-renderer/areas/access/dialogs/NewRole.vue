@@ -6,7 +6,7 @@ import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
 import UiField from '../../../ui/form/UiField.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
-import { useAccessChoice } from '../choice';
+import { useAccessChoice } from '../accounts/choice';
 import { roleNameMistake } from '../fields/names';
 import type { Write } from './write';
 import WriteDialog from './WriteDialog.vue';

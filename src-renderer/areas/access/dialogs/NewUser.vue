@@ -7,7 +7,7 @@ import { engine } from '../../../rpc/engine';
 import UiField from '../../../ui/form/UiField.vue';
 import UiSwitch from '../../../ui/form/UiSwitch.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
-import { useAccessChoice } from '../choice';
+import { useAccessChoice } from '../accounts/choice';
 import { userNameMistake } from '../fields/names';
 import NewPassword from '../fields/NewPassword.vue';
 import RoleInput from '../fields/RoleInput.vue';

@@ -12,7 +12,7 @@ import AffectedUsers from '../fields/AffectedUsers.vue';
 import { readRange } from '../fields/range-form';
 import RangeFields from '../fields/RangeFields.vue';
 import { useRangeFormAt } from '../fields/tree-path';
-import { permissionText } from '../words';
+import { permissionText } from '../accounts/words';
 import type { Write } from './write';
 import WriteDialog from './WriteDialog.vue';
 

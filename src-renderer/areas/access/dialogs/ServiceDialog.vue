@@ -14,7 +14,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { copyAnnounced } from '../../../words/announce';
-import { useAccounts } from '../accounts';
+import { useAccounts } from '../accounts/accounts';
 import { roleNameMistake, userNameMistake } from '../fields/names';
 import { randomPassword } from '../fields/password';
 import { readRange } from '../fields/range-form';

@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { formatNumber } from '../../../words/format';
-import { usersWith } from '../rows';
+import { usersWith } from '../accounts/rows';
 
 /** Names the users whom a change of a role concerns. */
 const { accounts, role } = defineProps<{ accounts: Accounts; role: string }>();

@@ -4,7 +4,7 @@ import { computed, ref } from 'vue';
 import { t } from '../../../i18n/text';
 import UiCombobox from '../../../ui/form/UiCombobox.vue';
 import UiField from '../../../ui/form/UiField.vue';
-import { permissionsText } from '../words';
+import { permissionsText } from '../accounts/words';
 
 /** Asks for a role that exists. The model is its name, '' while nothing is typed, and null for any other text. */
 const {

@@ -13,8 +13,8 @@ import PermissionDialog from '../dialogs/PermissionDialog.vue';
 import RevokePermission from '../dialogs/RevokePermission.vue';
 import FirstRows from '../fields/FirstRows.vue';
 import PermissionLine from '../fields/PermissionLine.vue';
-import { usersWith } from '../rows';
-import { permissionText } from '../words';
+import { usersWith } from '../accounts/rows';
+import { permissionText } from '../accounts/words';
 import ActionButtons from './ActionButtons.vue';
 
 /** A role's permissions, and the users who have it. */

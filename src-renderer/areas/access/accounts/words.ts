@@ -1,6 +1,6 @@
 import { type Permission, type Role, ROOT } from '@shared/contract/access';
-import { rangeText } from '../../i18n/range-text';
-import { t } from '../../i18n/text';
+import { rangeText } from '../../../i18n/range-text';
+import { t } from '../../../i18n/text';
 
 /** Such as "Read /app/…". */
 export function permissionText(permission: Permission): string {

@@ -1,5 +1,6 @@
 import type { Accounts } from '@shared/contract/access';
 
+import type { AccountKind } from './choice';
 import { permissionsText } from './words';
 
 /** A user or a role, as its list shows it. */
@@ -11,7 +12,7 @@ export interface AccountRow {
   readonly users: number | null;
 }
 
-export function rowsOf({ users, roles }: Accounts, kind: 'user' | 'role'): readonly AccountRow[] {
+export function rowsOf({ users, roles }: Accounts, kind: AccountKind): readonly AccountRow[] {
   if (kind === 'user')
     return users.map(({ name, roles: own }) => ({ name, has: own.join(', '), users: null }));
   const counts = new Map<string, number>();

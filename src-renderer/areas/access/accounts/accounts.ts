@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { computed } from 'vue';
-import { engine } from '../../rpc/engine';
-import { useLive } from '../../rpc/live';
+import { engine } from '../../../rpc/engine';
+import { useLive } from '../../../rpc/live';
 
 /** Follows the users and roles of a connection until the effect scope ends. */
 export function useAccounts(connection: ConnectionRef) {

@@ -1,9 +1,9 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { isSameConnection } from '../../connection/choice';
-import { useConnection } from '../../connection/current';
-import { providePlaceParts } from '../../navigation/place-parts';
+import { isSameConnection } from '../../../connection/choice';
+import { useConnection } from '../../../connection/current';
+import { providePlaceParts } from '../../../navigation/place-parts';
 
 export const accountKinds = ['user', 'role'] as const;
 export type AccountKind = (typeof accountKinds)[number];
