@@ -1,5 +1,6 @@
-import { prefixEnd, sharedLength } from '@shared/bytes';
+import { prefixEnd } from '@shared/bytes';
 import type { KeyRange } from '@shared/contract/keys';
+import { covers, endOf, isBefore } from '@shared/key-ranges';
 
 /** What the etcd user's roles must allow for a control to work. */
 export type Need =
@@ -22,23 +23,7 @@ export function toWriteIn(prefix: Uint8Array = new Uint8Array(0)): Need {
 /** Whether a user without the role root meets a need. `writable` has no ranges that touch each other. */
 export function isMet(need: Need, writable: readonly KeyRange[]): boolean {
   if (need.kind === 'root') return false;
+  if (need.kind === 'write') return writable.some((range) => covers(range, need.range));
   const [from, to] = [need.range.key, endOf(need.range)];
-  return writable.some((range) => {
-    const [start, end] = [range.key, endOf(range)];
-    return need.kind === 'write'
-      ? !isBefore(from, start) && !isBefore(end, to)
-      : isBefore(start, to) && isBefore(from, end);
-  });
-}
-
-/** The first bytes after a range; null is the end of all keys. */
-function endOf({ key, rangeEnd }: KeyRange): Uint8Array | null {
-  if (rangeEnd.length === 0) return Uint8Array.from([...key, 0]);
-  return rangeEnd.length === 1 && rangeEnd[0] === 0 ? null : rangeEnd;
-}
-
-function isBefore(some: Uint8Array | null, other: Uint8Array | null): boolean {
-  if (some === null || other === null) return some !== null;
-  const at = sharedLength(some, other);
-  return (some[at] ?? -1) < (other[at] ?? -1);
+  return writable.some((range) => isBefore(range.key, to) && isBefore(from, endOf(range)));
 }

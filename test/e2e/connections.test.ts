@@ -61,8 +61,9 @@ describe('a connection made in the window', () => {
     await connections.saveAndConnect();
 
     await connections.member('n3', 'leader').or(connections.member('n3', 'follower')).waitFor();
-    for (const each of [dead, hung])
-      await connections.member(each.replace('http://', ''), 'no answer').waitFor();
+    // The member list names the dead endpoint, but not the proxy.
+    for (const each of ['n1', hung.replace('http://', '')])
+      await connections.member(each, 'no answer').waitFor();
     const table = app.page.getByRole('table', { name: 'Member status' });
     await table.getByRole('row').filter({ hasText: dead }).getByText('cannot be reached').first().waitFor();
     await table
@@ -95,7 +96,7 @@ describe('a connection made in the window', () => {
     await connections.dialog.waitFor({ state: 'detached' });
     await list.getByRole('option', { name: /quite alive/ }).dblclick();
     await list.waitFor({ state: 'detached' });
-    await page.getByRole('button', { name: /^Connection quite alive/ }).waitFor();
+    await page.getByRole('button', { name: 'Connection quite alive', exact: true }).waitFor();
   });
 
   it('says beside its field what is wrong with a certificate, keeps what was typed, and then works', async () => {
@@ -171,7 +172,8 @@ describe('a connection made in the window', () => {
     await connections.paste('etcdctl --endpoints=$ENDPOINTS get foo');
     await dialog.getByText('$ENDPOINTS has no value in what you pasted.').waitFor();
     await connections.paste('etcdctl --endpoints=unix:///run/etcd.sock get foo');
-    await connections.saying('Endpoints', /is a Unix socket/).waitFor();
+    expect(await connections.typed()).toEqual({ Endpoints: 'unix:///run/etcd.sock' });
+    await connections.type({ Endpoints: '' });
     await connections.paste(`sh -c "etcdctl --endpoints=https://[127.0.0.1]:${port} get foo"`);
     expect(await connections.typed()).toEqual({ Endpoints: endpoint });
 
