@@ -4,10 +4,13 @@ import type { Certificates, TlsOptions } from '@shared/contract/connections';
 import { presetCommand, presetFiles } from '@shared/contract/kubernetes-presets';
 import { truncated } from '../base/bytes/truncate';
 import { Failure } from '../base/failure';
+import { linkedAbort } from '../etcd/signals';
 import type { OpenRoute } from '../routes/carrier/route';
 
 /** The exit code of a shell or of `env` when there is no such program. */
 const NOT_FOUND = 127;
+/** Leaves time for a sudo that asks for a second factor on a phone. Milliseconds. */
+const LIMIT_MS = 60_000;
 
 /**
  * Reads the certificates of a Kubernetes preset on the route's SSH host. Runs nothing unless the user has agreed.
@@ -23,8 +26,18 @@ export async function readPreset(
     new Failure('PRESET_FAILED', { folder: presetFiles[kind].folder, reason });
   if (!sudoAgreed) throw refuse({ kind: 'not-agreed' });
   // `env` works in every shell, and the C locale keeps the messages in English.
-  const run = (sudo: string, input = '') =>
-    route.exec(`env LC_ALL=C ${sudo}${presetCommand(kind)}`, { input, signal });
+  const run = async (sudo: string, input = '') => {
+    const limit = linkedAbort(signal);
+    const timer = setTimeout(() => limit.abort(), LIMIT_MS);
+    try {
+      return await route.exec(`env LC_ALL=C ${sudo}${presetCommand(kind)}`, { input, signal: limit.signal });
+    } catch (error) {
+      throw limit.signal.aborted && !signal.aborted ? refuse({ kind: 'no-answer' }) : error;
+    } finally {
+      clearTimeout(timer);
+      void limit.dispose();
+    }
+  };
   const asked = await (sudoPassword === undefined
     ? run('sudo -n ')
     : run("sudo -S -p '' ", `${sudoPassword}\n`));
@@ -44,7 +57,8 @@ function reasonIn(stderr: string): PresetReason {
   if (/incorrect password|try again|authentication failed/i.test(stderr)) return { kind: 'password-refused' };
   if (/(?:password|authentication) is required/i.test(stderr)) return { kind: 'password-needed' };
   if (stderr.includes('No such file')) return { kind: 'missing' };
-  return { kind: 'said', detail: truncated(stderr.trim().split('\n').at(-1) ?? '') };
+  const detail = truncated(stderr.trim().replaceAll('\n', ' '));
+  return detail === '' ? { kind: 'no-answer' } : { kind: 'said', detail };
 }
 
 function belongTogether(ca: string, cert: string, key: string): boolean {

@@ -26,8 +26,6 @@ export interface ConnectionShell {
   readonly timeoutMs?: number;
   /** The only endpoints that may get the password in `env`; absent without a user. */
   readonly signsInAt?: readonly string[];
-  /** Whoever reaches the endpoints in `env` has the connection's route and certificate, so they are credentials. */
-  readonly endpointsSignIn?: boolean;
   /** What the user should know about it. */
   readonly notes: readonly EtcdctlNote[];
   /** What its prompt shows: the connection and its colour's number in `connectionColours`. */

@@ -31,7 +31,6 @@ export class ShellEnds implements Disposable {
       env: { ...shell.env, ETCDCTL_ENDPOINTS: allLocal(shell.env['ETCDCTL_ENDPOINTS'] ?? '') },
       ...(shell.endpoints && { endpoints: derived(shell.endpoints, allLocal) }),
       ...(shell.signsInAt && { signsInAt: shell.signsInAt.map(local) }),
-      endpointsSignIn: true,
       notes: [...shell.notes, { kind: 'throughEngine' }],
     };
   }
@@ -41,15 +40,9 @@ export class ShellEnds implements Disposable {
   }
 
   async #urlOf(target: DialTarget): Promise<string> {
-    const ends = this.#ends.get(target.endpoint) ?? new LocalEnds(() => this.#dial(target));
+    const ends = this.#ends.get(target.endpoint) ?? new LocalEnds(async () => openSocket(target, this.#reach(), 'h2'));
     this.#ends.set(target.endpoint, ends);
     const end = await ends.of(target.address);
     return `${'path' in end ? 'unix' : 'http'}://${addressText(end)}`;
-  }
-
-  async #dial(target: DialTarget) {
-    const socket = await openSocket(target, this.#reach(), 'h2');
-    // A socket that fails also closes, which ends etcdctl's connection.
-    return socket.setNoDelay().on('error', () => undefined);
   }
 }

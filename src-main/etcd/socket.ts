@@ -11,7 +11,7 @@ export type Reach = Pick<Credentials, 'security' | 'way'>;
 
 /**
  * A socket to an address of a connection, for whatever is not a gRPC call. It follows the route. With TLS it offers `protocol`,
- * shows our certificate and verifies the address's own name. Fails as `addressFor` does; the socket reports later errors.
+ * shows our certificate and verifies the address's own name. Fails as `addressFor` does; a socket that fails later closes.
  */
 export async function openSocket(
   target: DialTarget,
@@ -19,16 +19,20 @@ export async function openSocket(
   protocol: 'h2' | 'http/1.1',
 ): Promise<net.Socket> {
   const address = await addressFor(target, reach);
-  if (!target.tls) return net.connect({ ...address, lookup });
-  const { context, serverName, skipVerify } = reach.security.attempt();
-  const name = serverName ?? target.host;
-  return tls.connect({
-    ...address,
-    lookup,
+  const socket = target.tls
+    ? tls.connect({ ...address, lookup, ALPNProtocols: [protocol], ...tlsOptions(target, reach.security) })
+    : net.connect({ ...address, lookup });
+  // It can fail before the caller has it.
+  return socket.setNoDelay().on('error', () => undefined);
+}
+
+function tlsOptions({ host }: DialTarget, security: Reach['security']): tls.ConnectionOptions {
+  const { context, serverName, skipVerify } = security.attempt();
+  const name = serverName ?? host;
+  return {
     secureContext: context,
-    ALPNProtocols: [protocol],
     rejectUnauthorized: !skipVerify,
     checkServerIdentity: (_, certificate) => checkServerName(name, certificate),
     servername: serverNameOf(name),
-  });
+  };
 }

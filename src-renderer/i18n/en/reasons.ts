@@ -123,6 +123,7 @@ export default {
     'not-agreed': 'you have not agreed to sudo',
     'password-needed': 'sudo needs a password',
     'password-refused': 'sudo refused the password',
+    'no-answer': 'sudo gave no answer',
     missing: 'they are not there, so the host may not run this kind of control plane',
     unusable: 'the files are not a CA, a certificate and its key',
     said: '{detail}',

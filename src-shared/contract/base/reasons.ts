@@ -185,6 +185,8 @@ export const presetReason = v.variant('kind', [
   /** sudo asks for a password, and none is known. */
   v.object({ kind: v.literal('password-needed') }),
   v.object({ kind: v.literal('password-refused') }),
+  /** The command did not end in time, or ended without a word. */
+  v.object({ kind: v.literal('no-answer') }),
   /** A file is not there. */
   v.object({ kind: v.literal('missing') }),
   /** The files are not a CA, a certificate and its key. */

@@ -155,11 +155,11 @@ it('freeFailedDials: nothing keeps the options of a closed channel whose dial ha
   const { endpoint } = server;
   await server.stop();
   async function dial() {
-    const route = { ...direct };
-    const channel = new EtcdChannel(endpoint, { route });
+    const isReadOnly = () => false;
+    const channel = new EtcdChannel(endpoint, { isReadOnly });
     await expect(channel.unary(status, {})).rejects.toMatchObject({ data: { reason: { kind: 'refused' } } });
     channel.dispose();
-    return new WeakRef(route);
+    return new WeakRef(isReadOnly);
   }
   await untilFreed(await dial());
 });
