@@ -40,7 +40,8 @@ export class ShellEnds implements Disposable {
   }
 
   async #urlOf(target: DialTarget): Promise<string> {
-    const ends = this.#ends.get(target.endpoint) ?? new LocalEnds(async () => openSocket(target, this.#reach(), 'h2'));
+    const ends =
+      this.#ends.get(target.endpoint) ?? new LocalEnds(async () => openSocket(target, this.#reach(), 'h2'));
     this.#ends.set(target.endpoint, ends);
     const end = await ends.of(target.address);
     return `${'path' in end ? 'unix' : 'http'}://${addressText(end)}`;

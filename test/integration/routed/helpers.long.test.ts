@@ -12,7 +12,16 @@ import { forTest, kept } from '../../support/for-test';
 import { startRouteProxy } from '../../support/routes/proxy-servers';
 import { until } from '../../support/until';
 
-const plan = { perSecond: 50, readPercent: 0, keys: 5, valueBytes: 64, clients: 2, minutes: 5, seed: 1, endpoints: null };
+const plan = {
+  perSecond: 50,
+  readPercent: 0,
+  keys: 5,
+  valueBytes: 64,
+  clients: 2,
+  minutes: 5,
+  seed: 1,
+  endpoints: null,
+};
 
 it.each(['socks5', 'http-proxy'] as const)(
   'a workload and a playground go through a %s route, with an encrypted key',
@@ -31,7 +40,10 @@ it.each(['socks5', 'http-proxy'] as const)(
       const connection = { kind: 'remote', id: await remotes.save(null, draft) } as const;
       const playgrounds = patterns.get(connection);
       await playgrounds.start('lock');
-      await until('a client asks for the lock', async () => (await cluster.etcdctl(['get', '', '--prefix'])).includes('lock'));
+      await until(
+        'a client works under the lock',
+        () => playgrounds.playground('lock').state.resource.accepted > 0,
+      );
 
       const workload = workloads.get(connection);
       const figures = () => workload.state.value.run?.figures;
