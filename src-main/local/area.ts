@@ -49,6 +49,7 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     signIn: os.signIn.handler(({ input: { cluster, user, password } }) =>
       clusters.protection(cluster).signIn({ name: user, password }),
     ),
+    signInAsRoot: os.signInAsRoot.handler(({ input }) => clusters.protection(input.cluster).signInAsRoot()),
     password: os.password.handler(({ input }) => ({
       password: clusters.protection(input.cluster).user.value?.password ?? null,
     })),

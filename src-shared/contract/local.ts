@@ -251,6 +251,8 @@ export const local = {
   signIn: procedure
     .input(v.object({ cluster: v.string(), user: v.pipe(v.string(), v.minLength(1)), password: v.string() }))
     .output(done),
+  /** As `signIn`, with what Quorate made for root: the password, or with mutual TLS the certificate. */
+  signInAsRoot: procedure.input(ofCluster).output(done),
   /** The password of the cluster's `user`, for the user's own programs; null without a user. Call it only when the user asks for it. */
   password: procedure.input(ofCluster).output(v.object({ password: v.nullable(v.string()) })),
   /**

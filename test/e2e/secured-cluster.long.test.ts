@@ -37,7 +37,13 @@ it.each([
     await page.getByRole('button', { name: 'Copy as .env' }).waitFor();
     await page.getByRole('button', { name: 'Copy as .env' }).click();
     await page.getByText('Copied the variables for etcdctl').first().waitFor();
-    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(copied);
+    await page.keyboard.press('Escape');
+    await keyboard.command('New cluster…');
+    await page.getByText('Advanced').click();
+    const field = page.getByLabel('Extra flags');
+    await field.press('ControlOrMeta+V');
+    expect(await field.inputValue()).toMatch(copied);
+    await field.clear();
     await page.keyboard.press('Escape');
 
     const terminal = new TerminalView(page);

@@ -20,7 +20,7 @@ import { Certificates } from './certificates';
 import { NodeTokens } from './node-tokens';
 import { OwnTls } from './own-tls';
 import { requirePassword } from './require-password';
-import { readUser, type User, writeUser } from './user-file';
+import { changeUsers, readUsers, type User } from './user-file';
 
 /** The pause before authentication is turned on again after a failure. Milliseconds. */
 const AGAIN_MS = 250;
@@ -59,7 +59,7 @@ export class Protection implements NodeProtection {
     this.#cluster = cluster;
     this.security = record.security;
     this.#certificates = new Certificates(around.folder, this.security);
-    this.#user = new LiveValue(readUser(around.folder));
+    this.#user = new LiveValue(readUsers(around.folder).user);
     this.#tokens = new NodeTokens(this.#user.value, {
       atVoter: this.#authenticate,
       refused: () => this.#use(null),
@@ -82,12 +82,12 @@ export class Protection implements NodeProtection {
     return this.#certificates.flags;
   }
 
-  /** Call this before a node starts. Makes the certificates and the password that are missing. Throws as `writeUser`. */
+  /** Call this before a node starts. Makes the certificates and the password that are missing. Throws as `changeUsers`. */
   async prepare(clientUrl: string): Promise<void> {
     const { nodes, record } = this.#cluster;
     this.#tokens.forget(clientUrl);
     // A password that was refused may be right for the data that a restore has put in place, or put back.
-    if (!this.#user.value && !nodes.some(({ lives }) => lives)) this.#use(readUser(this.#around.folder));
+    if (!this.#user.value && !nodes.some(({ lives }) => lives)) this.#use(readUsers(this.#around.folder).user);
     if (record.awaitsAuth && !this.#user.value) this.#rootPassword();
     await (this.#preparing ??= this.#certificates
       .makeMissing(record.id)
@@ -102,10 +102,17 @@ export class Protection implements NodeProtection {
     this.setUser(user);
   }
 
-  /** Saves the user, and makes all calls as that one. Asks no member. Throws as `writeUser`. */
-  setUser({ name, password }: User): void {
-    writeUser(this.#around.folder, { name, password });
-    this.#use({ name, password });
+  /** Goes back to how Quorate began as root: with the certificate, or the password that it made. Throws as `signIn`. */
+  async signInAsRoot(): Promise<void> {
+    if (this.security === 'mutual-tls') this.setUser(null);
+    else await this.signIn({ name: ROOT, password: readUsers(this.#around.folder).madeForRoot ?? '' });
+  }
+
+  /** Saves the user, and makes all calls as that one. Asks no member. Throws as `changeUsers`. */
+  setUser(user: User | null): void {
+    const own = user && { name: user.name, password: user.password };
+    changeUsers(this.#around.folder, { user: own });
+    this.#use(own);
   }
 
   /** Call this while members serve. Turns authentication on if the record waits for that. */
@@ -132,11 +139,12 @@ export class Protection implements NodeProtection {
     }
   }
 
-  /** The one that is saved, or a new one. */
+  /** Makes root the user, with the password that it has or that was made for it. */
   #rootPassword(): string {
-    const saved = this.#user.value;
-    if (saved?.name === ROOT) return saved.password;
-    const password = newPassword();
+    const [now, { folder }] = [this.#user.value, this.#around];
+    if (now?.name === ROOT) return now.password;
+    const password = readUsers(folder).madeForRoot ?? newPassword();
+    changeUsers(folder, { madeForRoot: password });
     this.setUser({ name: ROOT, password });
     return password;
   }

@@ -16,6 +16,7 @@ export default {
     title: 'Sign in to {name}',
     text: 'Quorate saves the password unencrypted in the cluster’s folder, which only you can read.',
     userHint: 'Changing members needs the role root.',
+    ownHint: 'Leave it empty to use what Quorate made for root.',
     submit: 'Sign in',
     refused: 'The user or the password is wrong.',
     done: 'Signed in to {name} as {user}',

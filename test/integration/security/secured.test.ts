@@ -11,7 +11,7 @@ let fixture: LocalFixture;
 beforeEach(async () => void (fixture = await LocalFixture.make()));
 afterEach(() => fixture.dispose());
 
-it('a cluster with a password refuses others, and keeps the password to one private file', async () => {
+it('a cluster with a password refuses others, keeps the password to one private file, and still has it after another sign-in', async () => {
   const clusters = await fixture.open();
   const id = await clusters.create(plan(1, { security: 'password' }));
   await settled(clusters, id);
@@ -27,6 +27,13 @@ it('a cluster with a password refuses others, and keeps the password to one priv
   const seen = JSON.stringify([texts, clusters.state.value, await fixture.processes()]);
   expect(seen).not.toContain(clusters.protection(id).user.value?.password);
   expect((await stat(join(folder, 'user.json'))).mode & 0o077).toBe(0);
+
+  const protection = clusters.protection(id);
+  const root = protection.user.value;
+  await terminalOf(fixture, clusters, id)('user', 'add', 'alice:hers');
+  await protection.signIn({ name: 'alice', password: 'hers' });
+  await protection.signInAsRoot();
+  expect(protection.user.value).toEqual(root);
 });
 
 it('a cluster with mutual TLS takes only its own client certificate', async () => {
