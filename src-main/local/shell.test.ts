@@ -1,6 +1,7 @@
 import type { Cluster, ClustersState } from '@shared/contract/local';
 import { describe, expect, it } from 'vitest';
 import { LiveValue } from '../base/live';
+import type { User } from './security/user-file';
 import { localShell, localShells } from './shell';
 
 function cluster(version: string): Cluster {
@@ -128,4 +129,16 @@ describe('the shell for a cluster of ours', () => {
     state.value = { clusters: [], unreadable: [] };
     expect(shell.endpoints?.value).toBe(nobody);
   });
+});
+
+it('a shell keeps the user that it began with, and says so after a sign-in', async () => {
+  const own = cluster('3.6.14');
+  const state = new LiveValue({ clusters: [own], unreadable: [] });
+  const user = new LiveValue<User | null>({ name: 'root', password: 'first' });
+  const shells = localShells(state, { resolve: () => Promise.resolve({ etcdctl: null }) }, () => user);
+  const { env, liveNotes } = await shells({ kind: 'local', cluster: own.id }, null);
+  expect(env).toMatchObject({ ETCDCTL_USER: 'root', ETCDCTL_PASSWORD: 'first' });
+  expect(liveNotes?.value).toEqual([]);
+  user.value = { name: 'root', password: 'second' };
+  expect(liveNotes?.value).toMatchObject([{ kind: 'outdated' }]);
 });

@@ -46,7 +46,8 @@ function reasonAgainst({ row, lacksLeader, dataGone, shutOut }: Seen): Reason | 
   if (dataGone) return { trouble: 'data-gone', detail: '' };
   if (shutOut) return { trouble: 'relay-port-taken', detail: '' };
   if (row && keepsStatus(row)) {
-    if (lacksLeader) return { trouble: 'no-leader', detail: '' };
+    // Without a leader, nobody can sign in.
+    if (lacksLeader || row.failure?.code === 'NO_LEADER') return { trouble: 'no-leader', detail: '' };
     return row.hidden?.alarm ? { trouble: `alarm-${row.hidden.alarm}`, detail: '' } : null;
   }
   if (!row?.status || row.failure) {

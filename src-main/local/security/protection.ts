@@ -87,7 +87,8 @@ export class Protection implements NodeProtection {
     const { nodes, record } = this.#cluster;
     this.#tokens.forget(clientUrl);
     // A password that was refused may be right for the data that a restore has put in place, or put back.
-    if (!this.#user.value && !nodes.some(({ lives }) => lives)) this.#use(readUsers(this.#around.folder).user);
+    if (!this.#user.value && !nodes.some(({ lives }) => lives))
+      this.#use(readUsers(this.#around.folder).user);
     if (record.awaitsAuth && !this.#user.value) this.#rootPassword();
     await (this.#preparing ??= this.#certificates
       .makeMissing(record.id)

@@ -46,8 +46,12 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
     hint: t('local.header.sharedHint'),
   };
 
-  /** The nodes run, and tell the rest only to users. */
-  const refusal = computed(() => members.state?.rows.find(keepsStatus)?.failure ?? null);
+  /** The nodes run, and tell the rest only to users. The story already says when there is no leader to sign in with. */
+  const refusal = computed(
+    () =>
+      members.state?.rows.find((row) => keepsStatus(row) && row.failure?.code !== 'NO_LEADER')?.failure ??
+      null,
+  );
   const news = useJustElected(() => health.value?.headline);
   const parts = computed(() => {
     const shown = cluster.value;

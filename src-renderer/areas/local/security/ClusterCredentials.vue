@@ -71,9 +71,11 @@ function copyAll(): Promise<void> {
       <template v-for="row in rows" :key="row.id">
         <dt class="text-sm font-medium text-ink-muted">{{ row.label }}</dt>
         <dd class="flex items-center justify-between gap-2">
-          <span class="font-mono text-sm wrap-anywhere" :class="{ 'select-text': row.id !== 'password' }">{{
-            row.text
-          }}</span>
+          <span
+            class="font-mono text-sm wrap-anywhere whitespace-pre-line"
+            :class="{ 'select-text': row.id !== 'password' }"
+            >{{ row.id === 'endpoints' ? row.text.replaceAll(',', '\n') : row.text }}</span
+          >
           <UiIconButton
             size="sm"
             :icon="Copy"

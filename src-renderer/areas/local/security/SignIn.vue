@@ -29,7 +29,9 @@ const isRefused = computed(() => failureOf(error.value)?.code === 'AUTH_FAILED')
 const busy = computed(() => clusters.busy(`sign in ${cluster.id}`));
 
 /** Quorate has made root's password or certificate, so the user need not know one. */
-const mayBeEmpty = computed(() => user.value === ROOT && ['password', 'mutual-tls'].includes(cluster.security));
+const mayBeEmpty = computed(
+  () => user.value === ROOT && ['password', 'mutual-tls'].includes(cluster.security),
+);
 
 watch(open, () => ([user.value, password.value, error.value] = [ROOT, '', null]));
 watch([user, password], () => (error.value = null));
@@ -37,7 +39,9 @@ watch([user, password], () => (error.value = null));
 async function submit(): Promise<void> {
   if (user.value === '' || busy.value) return;
   const done = t('security.signIn.done', { name: cluster.name, user: user.value });
-  const outcome = await (mayBeEmpty.value && password.value === '' ? clusters.signInAsRoot(cluster.id) : clusters.signIn(cluster.id, user.value, password.value));
+  const outcome = await (mayBeEmpty.value && password.value === ''
+    ? clusters.signInAsRoot(cluster.id)
+    : clusters.signIn(cluster.id, user.value, password.value));
   if (outcome.ok) {
     open.value = false;
     showToast({ tone: 'ok', title: done });

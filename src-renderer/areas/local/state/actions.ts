@@ -156,7 +156,8 @@ export function actions({ busy, act, run, select }: Runner) {
       act(`drop ${cluster}`, () => engine.local.dropLink({ cluster, between })),
     signIn: (cluster: string, user: string, password: string) =>
       act(`sign in ${cluster}`, () => engine.local.signIn({ cluster, user, password })),
-    signInAsRoot: (cluster: string) => act(`sign in ${cluster}`, () => engine.local.signInAsRoot({ cluster })),
+    signInAsRoot: (cluster: string) =>
+      act(`sign in ${cluster}`, () => engine.local.signInAsRoot({ cluster })),
     rename: (cluster: string, name: string) =>
       act(`rename ${cluster}`, () => engine.local.rename({ cluster, name })),
     /** Gives a stopped cluster another etcd, by its path. */
