@@ -20,7 +20,7 @@ import {
   presentRevision,
 } from './alarm-steps';
 import { tryAddresses } from './addresses';
-import { RemoteMembership } from './changes/remote-membership';
+import { RemoteMembership } from './remote-membership';
 import { LiveHealth, type Narration } from './live-health';
 import { ConnectionsOverview, type OverviewSources } from './overview';
 import type { MembersSource } from './source';

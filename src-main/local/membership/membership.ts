@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import type { FailureData } from '@shared/contract/base/failures';
 import { MAX_NODES } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/nodes';
@@ -24,17 +23,18 @@ import {
 import { erase } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { runs } from '../node/until-serving';
-import { isNew, missingOf } from '../node/without-data';
-import { isUnused } from '../data/missing-data';
-import { isElsewhere, memberOf, votingNodes } from '../node/member-of';
-import { nodeName, peerUrl } from '../process/plan';
+import { isNew } from '../node/without-data';
+import { isElsewhere, memberOf } from '../node/member-of';
+import { peerUrl } from '../process/plan';
 import { findPortsNear } from '../process/ports';
 import { retireCopies } from './data-faults';
 import { finishDowngrade, refuseDowngrade } from './downgrade';
 import { awayElsewhere, healthOf, portsElsewhere } from './elsewhere';
+import { refuseDeletion } from './last-copy';
 import { MemberCalls } from './member-calls';
 import type { MembershipContext } from './context';
 import { Moves } from './moves';
+import { unusedName } from './unused-name';
 
 /** Milliseconds. */
 const PREPARES_WITHIN_MS = 1000;
@@ -403,21 +403,4 @@ export class Membership {
     const isLearner = this.#members.row(node)?.status?.isLearner ?? node.record.isLearner;
     return node.record.joins ?? (isLearner ? 'learner' : 'voter');
   }
-}
-
-/** Throws LAST_COPY for a node with data when the voters among the `others` have lost theirs. A voter that still runs would commit the removal. */
-function refuseDeletion(node: LocalNode, others: readonly LocalNode[]): void {
-  const voters = votingNodes(others);
-  const areLost = voters.length > 0 && voters.every((voter) => missingOf(voter) !== null);
-  if (areLost && !node.awaitsData && missingOf(node) === null)
-    throw new Failure('LAST_COPY', { node: node.name });
-}
-
-/** The first of n1, n2 and so on that no node or member has, and that has no data left in the cluster's `folder`. */
-function unusedName(taken: readonly { readonly name: string }[], folder: string): string {
-  const isFree = (name: string) =>
-    taken.every((each) => each.name !== name) && isUnused(join(folder, name, 'data'));
-  let index = 0;
-  while (!isFree(nodeName(index))) index++;
-  return nodeName(index);
 }

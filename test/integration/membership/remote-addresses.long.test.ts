@@ -7,9 +7,11 @@ import { ObservedMembers } from '../../../src-main/connections/observed-members'
 import { openCredentials } from '../../../src-main/etcd/client/credentials';
 import { tryAddresses } from '../../../src-main/members/addresses';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
+import { remoteOf } from '../../support/etcd/remote';
 import { membershipOf } from '../../support/etcd/remote-membership';
 import { enableAuth } from '../../support/etcd/secured';
 import { freePorts } from '../../support/ports';
+import { startRouteProxy } from '../../support/routes/proxy-servers';
 import { until } from '../../support/until';
 
 function observe(endpoint: string, user: { name: string; password: string } | null): ObservedMembers {
@@ -37,6 +39,19 @@ async function tap(port: number, target: number): Promise<() => string> {
   onTestFinished(() => void server.close());
   return () => sent;
 }
+
+it('the addresses of other members are tried through the route of the connection', async () => {
+  const [cluster, proxy] = await Promise.all([startCluster({ size: 2 }), startRouteProxy('socks5')]);
+  const remote = remoteOf(cluster.endpoints.slice(0, 1), { route: proxy.route, roundTripMs: 2000 });
+  onTestFinished(async () => {
+    await remote.dispose();
+    await Promise.all([cluster.dispose(), proxy.dispose()]);
+  });
+  expect(await tryAddresses(remote.members)).toMatchObject([{ outcome: { kind: 'answers' } }]);
+  await until('the proxy has logged it', () =>
+    proxy.output().includes(new URL(cluster.node('n2').clientUrl).host),
+  );
+});
 
 describe.each(etcdFolders())('the addresses of other members, etcd $version', ({ folder }) => {
   /** Two members that both advertise one port, which leads to the second. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { EtcdctlCommand } from '../../../src-main/base/etcdctl/recorder';
-import { RemoteMembership } from '../../../src-main/members/changes/remote-membership';
+import { RemoteMembership } from '../../../src-main/members/remote-membership';
 import type { RemoteMembersSource } from '../../../src-main/members/source';
 import { freePorts } from '../ports';
 import { cleanEnv } from './clean-env';
