@@ -1,5 +1,10 @@
 import { bytesEqual, sharedLength } from './bytes';
-import type { KeyRange } from './contract/keys';
+
+/** The contract's `keyRange`, which this folder cannot import. */
+interface KeyRange {
+  readonly key: Uint8Array;
+  readonly rangeEnd: Uint8Array;
+}
 
 export function isSameRange(some: KeyRange, other: KeyRange): boolean {
   return bytesEqual(some.key, other.key) && bytesEqual(some.rangeEnd, other.rangeEnd);

@@ -1,5 +1,4 @@
 import type { Accounts } from '@shared/contract/access';
-
 import type { AccountKind } from './choice';
 import { permissionsText } from './words';
 

@@ -33,6 +33,7 @@ const tree = {
 };
 const { state: local } = fakeLive(fakeEngine.local.watch);
 const { state: remotes } = fakeLive(fakeEngine.connections.watch);
+fakeLive(fakeEngine.access.marks);
 fakeLive(fakeEngine.keys.status);
 fakeLive(fakeEngine.keys.changes);
 fakeLive(fakeEngine.members.held);
