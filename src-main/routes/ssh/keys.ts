@@ -92,10 +92,10 @@ async function publicHalfOf(path: string): Promise<string> {
 
 /** An agent that does not answer has no keys. */
 async function keysOf(agent: BaseAgent, signal: AbortSignal): Promise<Map<string, ParsedKey>> {
-  const listed = new Promise<readonly unknown[]>((resolve) =>
+  const listed = new Promise<unknown[]>((resolve) =>
     agent.getIdentities((_error, keys) => resolve(keys ?? [])),
   );
-  const keys = await inTime(listed, signal, () => tooSlow('ssh-agent')).catch((): unknown[] => []);
+  const keys: unknown[] = await inTime(listed, signal, () => tooSlow('ssh-agent')).catch(() => []);
   return new Map(keys.filter(isParsed).map((key) => [idOf(key), key]));
 }
 
