@@ -1,6 +1,5 @@
-import { MAX_ASKED_KEYS } from '@shared/contract/base/writes';
+import { MAX_ASKED_KEYS, type ResolvedWrite } from '@shared/contract/base/writes';
 import { Failure } from '../base/failure';
-import type { ResolvedWrite } from '../rpc/area';
 import type { JournalEntry } from './journal/entry';
 import type { Plan } from './plan';
 import { type KeyWrite, writesOf } from './rows/row';

@@ -1,10 +1,10 @@
 import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
-import type { WriteHandle, WriteIntent } from '@shared/contract/base/writes';
+import type { ResolvedWrite, WriteHandle, WriteIntent } from '@shared/contract/base/writes';
 import { Failure } from '../base/failure';
 import { toDisposable } from '../base/lifecycle';
 import type { Connections } from '../connections/connections';
 import type { RemoteConnections } from '../connections/remotes';
-import type { Area, ResolvedWrite } from '../rpc/area';
+import type { Area } from '../rpc/area';
 import type { Admission, WriteCall } from '../rpc/implementer';
 import { keyDiffs } from './key-diffs';
 import type { Locks } from './locks';

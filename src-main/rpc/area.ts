@@ -1,13 +1,8 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import type { WriteHandle, WriteIntent } from '@shared/contract/base/writes';
+import type { ResolvedWrite, WriteHandle } from '@shared/contract/base/writes';
 import type { AreaName } from '@shared/contract/contract';
 import type { Risk } from '../base/host/capabilities';
 import type { Implementer } from './implementer';
-
-/** A write whose connection is known. */
-export interface ResolvedWrite extends Pick<WriteIntent, 'subject' | 'keys' | 'count'> {
-  readonly connection: ConnectionRef;
-}
 
 /** What an area provides to the engine: its procedures, and what to do when connections or the engine go away. */
 export interface Area<Router> {

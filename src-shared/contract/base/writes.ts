@@ -62,6 +62,11 @@ export interface WriteIntent {
   readonly count?: number | null;
 }
 
+/** A write whose connection is known. */
+export interface ResolvedWrite extends Pick<WriteIntent, 'subject' | 'keys' | 'count'> {
+  readonly connection: ConnectionRef;
+}
+
 /** `masked` is what is shown until the user asks for the secrets; absent when there are none. */
 const side = v.object({ value: bytes, masked: v.optional(v.string()) });
 
