@@ -136,8 +136,9 @@ it('a shell keeps the user that it began with, and says so after a sign-in', asy
   const state = new LiveValue({ clusters: [own], unreadable: [] });
   const user = new LiveValue<User | null>({ name: 'root', password: 'first' });
   const shells = localShells(state, { resolve: () => Promise.resolve({ etcdctl: null }) }, () => user);
-  const { env, liveNotes } = await shells({ kind: 'local', cluster: own.id }, null);
+  const { env, liveNotes, signsInAt } = await shells({ kind: 'local', cluster: own.id }, null);
   expect(env).toMatchObject({ ETCDCTL_USER: 'root', ETCDCTL_PASSWORD: 'first' });
+  expect(signsInAt).toEqual(own.nodes.map(({ clientUrl }) => clientUrl));
   expect(liveNotes?.value).toEqual([]);
   user.value = { name: 'root', password: 'second' };
   expect(liveNotes?.value).toMatchObject([{ kind: 'outdated' }]);

@@ -95,6 +95,7 @@ export function localShell(
       ...identityVariables({ tls: cluster.tls, user }),
     },
     etcdctl,
+    ...(user && { signsInAt: cluster.nodes.map(({ clientUrl }) => clientUrl) }),
     notes: [
       ...(etcdctl === null ? [{ kind: 'missing', cluster: cluster.version } as const] : []),
       ...(taken.length === 0 ? [] : [{ kind: 'portTaken', nodes: taken.map(({ name }) => name) } as const]),

@@ -173,10 +173,8 @@ export class LocalCluster implements Disposable {
       around,
     );
     this.#state = new LiveValue(this.#snapshot());
-    this.protection.user.onChange(() => {
-      this.#publish();
-      void this.watch.observer.refresh();
-    });
+    this.protection.user.onChange(() => this.#publish());
+    this.protection.user.onChange(() => void this.watch.observer.refresh());
   }
 
   get nodes(): readonly LocalNode[] {

@@ -2,6 +2,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { getKey } from '../../../src-main/etcd/calls/kv';
+import { asFailure } from '../../../src-main/etcd/failures';
 import { clusterOf, LocalFixture, plan } from '../../support/local-clusters';
 import { engineClient, settled, terminalOf } from '../../support/secured-clusters';
 import { until } from '../../support/until';
@@ -72,7 +73,8 @@ it('after auth enable, a sign-in brings the same client back, until the password
     'ETCDCTL_USER',
     'ETCDCTL_PASSWORD',
   )('--user=root:first', 'user', 'delete', 'alice');
-  await until('the password is refused', () => clusterOf(clusters, id).user === null);
-  await expect(getKey(client, key)).rejects.toMatchObject({ code: 'AUTH_REQUIRED' });
+  const codeOfRead = () => getKey(client, key).catch((error: unknown) => asFailure(error).code);
+  await until('a user is asked for', async () => (await codeOfRead()) === 'AUTH_REQUIRED');
+  expect(clusterOf(clusters, id).user).toBeNull();
   expect(clusterOf(clusters, id).nodes[0]?.state.kind).toBe('up');
 });
