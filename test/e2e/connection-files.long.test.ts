@@ -107,11 +107,10 @@ it('an export holds no secret, and a connection from one asks for its password',
   await show('staging 2');
   const enter = app.page.getByRole('button', { name: 'Enter the password…' });
   const trust = connections.hostKeyQuestion.getByRole('button', { name: 'Trust this host' });
-  await trust.click();
-  await enter.waitFor();
   await enter.click();
   await expect.poll(() => hasFocus(connections.field('SSH password'))).toBe(true);
   await connections.type({ 'SSH password': 'open sesame' });
-  await connections.saveAndConnect();
+  await connections.dialog.getByRole('button', { name: 'Save and connect' }).click();
+  await trust.click();
   await connections.member('n1', 'leader').waitFor();
 });

@@ -85,7 +85,7 @@ function entriesOf(source: ConnectionSource, saved: readonly ConnectionSettings[
 
 /** `known` has the names of the saved connections by `identityOf`. */
 function entryOf(source: ConnectionSource, entry: unknown, known: ReadonlyMap<string, string>): FileEntry {
-  const name = source.nameOf(entry).trim().slice(0, 200);
+  const name = plainName(source.nameOf(entry));
   /** What each embedded file is for. Its name stands in for the path that it gets on import. */
   const embedded = new Map<string, readonly PemPart[]>();
   const check: Keep = (file, content) => {
@@ -114,8 +114,7 @@ function entryOf(source: ConnectionSource, entry: unknown, known: ReadonlyMap<st
 function draftOf(source: ConnectionSource, entry: unknown, keep: Keep): ConnectionDraft {
   const described = source.describe(entry, keep);
   const { endpoints, route, access } = described;
-  const typed = described.name.replaceAll(/\p{Cc}+/gu, ' ').trim();
-  const name = freeName(typed || (endpoints[0] ?? '-').replace(/^https?:\/\//, ''), []);
+  const name = plainName(described.name) || plainName((endpoints[0] ?? '-').replace(/^https?:\/\//, ''));
   const starting = startingAccess(endpoints, route?.kind ?? 'direct');
   return v.parse(connectionDraft, {
     colour: connectionColours[colourNumber(name)],
@@ -124,6 +123,11 @@ function draftOf(source: ConnectionSource, entry: unknown, keep: Keep): Connecti
     // A file can make a connection stricter, but never laxer.
     access: access === undefined || access === 'read-write' ? starting : access,
   });
+}
+
+/** A name from a file as a connection can have it: on one line, and not too long. */
+function plainName(name: string): string {
+  return freeName(name.normalize().replaceAll(/\p{Cc}+/gu, ' ').trim(), []);
 }
 
 /** Quorate connects to a saved connection as soon as it shows its health, so saving one of these would run its program. */

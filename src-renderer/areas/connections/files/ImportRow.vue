@@ -26,7 +26,7 @@ const name = computed(() => {
 const note = computed(() => {
   if (entry.kind === 'invalid') return null;
   if (entry.savedAs !== null) return t('connections.import.savedAs', { name: entry.savedAs });
-  const isRenamed = entry.name !== '' && entry.name.length <= 60 && entry.name !== entry.settings.name;
+  const isRenamed = entry.name !== '' && entry.name !== entry.settings.name;
   return isRenamed ? t('connections.import.renamed', { name: entry.name }) : null;
 });
 
