@@ -127,7 +127,13 @@ function draftOf(source: ConnectionSource, entry: unknown, keep: Keep): Connecti
 
 /** A name from a file as a connection can have it: on one line, and not too long. */
 function plainName(name: string): string {
-  return freeName(name.normalize().replaceAll(/\p{Cc}+/gu, ' ').trim(), []);
+  return freeName(
+    name
+      .normalize()
+      .replaceAll(/\p{Cc}+/gu, ' ')
+      .trim(),
+    [],
+  );
 }
 
 /** Quorate connects to a saved connection as soon as it shows its health, so saving one of these would run its program. */

@@ -22,7 +22,12 @@ it('--ssh and --namespace reach a cluster through the system’s ssh, and see on
   const { env } = await shellUser();
   const [cluster, sshd] = await Promise.all([clusterWithKeys(), forTest(TestSshd.start())]);
   const standIns = kept(new StandIns());
-  standIns.configureSsh(['Host gate', 'HostName 127.0.0.1', `Port ${sshd.port}`, `IdentityFile ${sshd.keyFile}`]);
+  standIns.configureSsh([
+    'Host gate',
+    'HostName 127.0.0.1',
+    `Port ${sshd.port}`,
+    `IdentityFile ${sshd.keyFile}`,
+  ]);
   sshd.trustIn(standIns.folder);
   const flags = ['--ssh', 'gate', '--endpoints', cluster.endpoints.join(), '--namespace', '/app'];
   const PATH = [standIns.folder, env['PATH']].join(delimiter);
@@ -50,8 +55,8 @@ it('a saved connection works by name through its proxy, whose password the comma
     stderr: expect.stringContaining('needs the password for 127.0.0.1'),
   });
   const terminal = onTerminal('status', '--connection', 'prod');
-  await until('the question', () => terminal.text().includes('Enter the password for 127.0.0.1'));
+  await until('the question', () => terminal.screen().includes('Enter the password for 127.0.0.1'));
   terminal.type(`${login.password}\r`);
-  expect(await terminal.code).toBe(0);
-  expect(terminal.text()).not.toContain(login.password);
+  expect(await terminal.ended).toBe(0);
+  expect(terminal.screen()).not.toContain(login.password);
 }, 120_000);
