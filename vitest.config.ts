@@ -39,6 +39,7 @@ const VERSION_MATTERS = [
     'recovery/recovery',
   ],
   ...['etcd/services', 'etcd/streams', 'etcd/alarms', 'etcd/dropped-flags', 'keys/listing'],
+  ...['routed/ssh', 'routed/unix-socket'],
 ].map(testFile('test/integration'));
 
 /** These only end a test that hangs, so they leave room for a busy machine. The benches hold speed. Milliseconds. */

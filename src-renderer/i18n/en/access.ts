@@ -137,7 +137,7 @@ export default {
     asRoot: 'This connection signs in as root, who gets the role root if it is missing.',
     stay: 'Stay signed in as {name}',
     tried:
-      'etcd checks a sign-in only while authentication is on. If this one fails, Quorate turns it off again, through a temporary user.',
+      'etcd checks a sign-in only while authentication is on. So Quorate adds a temporary user “quorate-…” with the role root, who turns it off again if yours fails, and then deletes that user.',
     submit: 'Turn on',
   },
   disable: {
