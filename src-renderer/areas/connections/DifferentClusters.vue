@@ -9,7 +9,7 @@ import UiBanner from '../../ui/UiBanner.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { showToast } from '../../ui/overlays/toast';
 import { figureText } from '../../members/figures';
-import { saveEndpoints } from './save-endpoints';
+import { saveEndpoints } from '../../connection/save-endpoints';
 
 /** Shown when the endpoints of a connection lead to different clusters: which they are, so that the user chooses one. */
 const { connection, state } = defineProps<{ connection: RemoteConnection; state: MembersState }>();

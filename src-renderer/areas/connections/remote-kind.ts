@@ -15,7 +15,7 @@ import { useMemberFacts } from './facts';
 import RemoteExplanation from './RemoteExplanation.vue';
 import RemoteButtons from './RemoteButtons.vue';
 import { useConnectionActions } from './connection-actions';
-import { useMemberActions } from './member-actions';
+import { useMemberActions } from './membership/member-actions';
 import MemberMenu from './membership/MemberMenu.vue';
 import RemoteMembership from './membership/RemoteMembership.vue';
 import RemoteTrouble from './RemoteTrouble.vue';

@@ -15,7 +15,7 @@ import { showToast } from '../../../ui/overlays/toast';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { saveEndpoints } from '../save-endpoints';
+import { saveEndpoints } from '../../../connection/save-endpoints';
 
 /** Shows the addresses of the members that are not asked, and adds the chosen ones. Only then do they get the password. */
 const { remote } = defineProps<{ remote: RemoteConnection }>();

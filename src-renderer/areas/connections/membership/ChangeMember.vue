@@ -15,7 +15,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { announceFailure } from '../../../words/announce';
-import { saveEndpoints } from '../save-endpoints';
+import { saveEndpoints } from '../../../connection/save-endpoints';
 import { changeWords, type ChangeWords } from './change-words';
 import { peerUrlsIn } from './peer-urls';
 import PeerUrlsField from './PeerUrlsField.vue';

@@ -1,11 +1,11 @@
 import { Cable, Copy, Crown, Flag, RefreshCw, UserMinus, Vote } from '@lucide/vue';
-import { t } from '../../i18n/text';
-import type { Action } from '../../actions/action';
-import { type Actions, useActions } from '../../actions/use-actions';
-import { useMembers } from '../../members/members';
-import type { RemoteMember } from '../../members/remote-members';
-import { copyAnnounced } from '../../words/announce';
-import { type MemberQuestion, useMembershipQuestion } from './membership/question';
+import { t } from '../../../i18n/text';
+import type { Action } from '../../../actions/action';
+import { type Actions, useActions } from '../../../actions/use-actions';
+import { useMembers } from '../../../members/members';
+import type { RemoteMember } from '../../../members/remote-members';
+import { copyAnnounced } from '../../../words/announce';
+import { type MemberQuestion, useMembershipQuestion } from './question';
 
 /** The actions on a remote member. None of them controls its process. */
 export function useMemberActions(): Actions<RemoteMember> {

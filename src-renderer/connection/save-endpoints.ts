@@ -1,5 +1,5 @@
 import type { RemoteConnection } from '@shared/contract/connections';
-import { useRemotes } from '../../connection/remotes';
+import { useRemotes } from './remotes';
 
 /** Gives a connection other endpoints, and keeps its other settings and its secrets. `sendSavedPassword`: the user has seen that the password goes there. */
 export async function saveEndpoints(
