@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import type { Address } from '@shared/contract/connections';
 import { Failure } from '../base/failure';
 import type { DialTarget } from '../etcd/endpoint';
@@ -19,9 +20,11 @@ export class RunningNodes implements Way {
     this.#endpoints = endpoints;
   }
 
-  addressOf({ endpoint, address }: DialTarget): Promise<Address> {
-    if (this.#endpoints.includes(endpoint)) return Promise.resolve(address);
-    return Promise.reject(new Failure('ENDPOINT_UNREACHABLE', { endpoint, reason: { kind: 'refused' } }));
+  async addressOf({ endpoint, address }: DialTarget): Promise<Address> {
+    // A node may have stopped while the thread started, and the message that says so is still queued.
+    await setImmediate();
+    if (this.#endpoints.includes(endpoint)) return address;
+    throw new Failure('ENDPOINT_UNREACHABLE', { endpoint, reason: { kind: 'refused' } });
   }
 
   problem(): null {
