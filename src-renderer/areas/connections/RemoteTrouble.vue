@@ -39,11 +39,21 @@ function ask(about: 'edit' | 'signIn'): void {
   >
     <UiButton @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>
   </DifferentClusters>
-  <DeadEndpoints v-else-if="outage" class="flex-1 border-t border-line" :endpoints="failed" :sign-in="signIn">
+  <DeadEndpoints
+    v-else-if="outage"
+    v-slot="{ hasRemedy }"
+    class="flex-1 border-t border-line"
+    :endpoints="failed"
+    :sign-in="signIn"
+  >
     <UiButton v-if="signIn" variant="primary" :icon="KeyRound" @click="ask('signIn')">
       {{ t('connections.remote.signIn') }}
     </UiButton>
-    <UiButton :variant="signIn ? undefined : 'primary'" :icon="RotateCw" @click="void members.refresh()">
+    <UiButton
+      :variant="signIn || hasRemedy ? undefined : 'primary'"
+      :icon="RotateCw"
+      @click="void members.refresh()"
+    >
       {{ t('connections.remote.retry') }}
     </UiButton>
     <UiButton v-if="!signIn" @click="ask('edit')">{{ t('connections.remote.edit') }}</UiButton>

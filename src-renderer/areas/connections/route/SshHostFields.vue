@@ -110,7 +110,6 @@ const isPassword = computed(() => host.value.signIn === 'password');
         class="col-span-3"
         :label="t('routes.ssh.keyFile')"
         :placeholder="t('routes.ssh.keyFilePlaceholder')"
-        :error="errors[`${place}.keyFile`]"
         :model-value="host.keyFile"
         @update:model-value="(keyFile) => change({ keyFile })"
       />

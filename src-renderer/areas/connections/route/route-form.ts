@@ -34,9 +34,7 @@ export interface RouteForm {
 /** The place of an SSH host in the form. */
 export type HostField = 'server' | `jump${number}`;
 export type RouteField =
-  | HostField
-  | `${HostField}.${'secret' | 'keyFile'}`
-  | Exclude<keyof RouteForm, 'kind' | 'preset' | 'server' | 'jumps'>;
+  HostField | `${HostField}.secret` | Exclude<keyof RouteForm, 'kind' | 'preset' | 'server' | 'jumps'>;
 
 export const emptyHost: HostForm = { address: '', signIn: 'auto', keyFile: '', secret: '' };
 
