@@ -4,6 +4,8 @@ import type { Log } from '../base/log';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import { EndpointTest } from './endpoint-test';
+import { importConnections, previewImport } from './files/import';
+import { exportText } from './files/quorate';
 import type { RemoteConnections } from './remotes';
 
 /** Registers the area of connections to clusters that run elsewhere. */
@@ -23,6 +25,22 @@ export function connectionsArea(
       untilDone(new EndpointTest(remotes.trialOf(id, draft), log), signal),
     ),
     keepPem: os.keepPem.handler(({ input: { name, content } }) => remotes.keepPem(name, content)),
+  };
+  return { router };
+}
+
+/** Registers the import and export of connections. */
+export function connectionFilesArea(
+  { remotes }: { readonly remotes: RemoteConnections },
+  os: Implementer['connectionFiles'],
+) {
+  const saved = () => remotes.state.value.connections;
+  const router = {
+    preview: os.preview.handler(({ input }) => previewImport(input, saved())),
+    import: os.import.handler(({ input }) => importConnections(input, input.chosen, remotes)),
+    export: os.export.handler(({ input }) => ({
+      text: exportText(saved().filter(({ id }) => input.ids.includes(id))),
+    })),
   };
   return { router };
 }

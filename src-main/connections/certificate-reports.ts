@@ -3,7 +3,7 @@ import { TLSSocket } from 'node:tls';
 import type { CertificateReport, Certificates } from '@shared/contract/connections';
 import { truncated } from '../base/bytes/truncate';
 import { dialTarget } from '../etcd/endpoint';
-import { openSocket, type Reach } from '../etcd/socket';
+import { openSocket, type Reach } from '../etcd/client/socket';
 import { certificatesIn, commonName } from '../etcd/tls/certificates';
 
 /** A file with more CAs than this is a general bundle, whose dates say nothing about one cluster. */

@@ -11,7 +11,7 @@ import { EtcdChannel } from '../etcd/client/channel';
 import type { Password } from '../etcd/auth/token';
 import { openCredentials } from '../etcd/client/credentials';
 import { linkedAbort } from '../etcd/signals';
-import type { Reach } from '../etcd/socket';
+import type { Reach } from '../etcd/client/socket';
 import { asFailure } from '../etcd/failures';
 import { Cluster } from '../etcd/gen/cluster_pb';
 import { KV } from '../etcd/gen/kv_pb';

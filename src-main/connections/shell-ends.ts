@@ -1,7 +1,7 @@
 import { derived } from '../base/live';
 import type { Disposable } from '../base/lifecycle';
 import { type DialTarget, dialTarget } from '../etcd/endpoint';
-import { openSocket, type Reach } from '../etcd/socket';
+import { openSocket, type Reach } from '../etcd/client/socket';
 import { addressText } from '../routes/carrier/route';
 import { LocalEnds } from '../routes/local-ends';
 import type { ConnectionShell } from './remote-shell';

@@ -8,9 +8,6 @@ import { clusterSecurities } from './securities';
 export const clusterSecurity = v.picklist(clusterSecurities);
 export type ClusterSecurity = v.InferOutput<typeof clusterSecurity>;
 
-/** etcd's own administrator. The client certificate names it too, so it still works when authentication is turned on. */
-export const ROOT = 'root';
-
 export function hasTls(security: ClusterSecurity): boolean {
   return security === 'tls' || security === 'mutual-tls';
 }

@@ -13,7 +13,7 @@ import {
   type PemPart,
 } from '@shared/contract/connections';
 import { colourNumber } from '@shared/connection-colour';
-import { freeName, startingAccess } from '@shared/new-connection';
+import { freeName, startingAccess } from '@shared/contract/starting-access';
 import * as v from 'valibot';
 import { Failure, isFailure } from '../../base/failure';
 import { withHome } from '../../base/files/typed-path';

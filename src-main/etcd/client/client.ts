@@ -17,7 +17,7 @@ import { LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
 import { Failure, isFailure } from '../../base/failure';
 import { UserTokens } from '../auth/token';
-import type { Reach } from '../socket';
+import type { Reach } from './socket';
 import { plainSecurity } from '../tls/security';
 import { mayRepeat, writes } from '../rpcs';
 import type { ClusterGroup } from '../cluster-identity';

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import * as http from 'node:http';
 import { dialTarget } from '../../etcd/endpoint';
-import { openSocket, type Reach } from '../../etcd/socket';
+import { openSocket, type Reach } from '../../etcd/client/socket';
 
 /** How etcd starts the listing of a v2 root that has children. No more than this is read. */
 const WITH_CHILDREN = '{"action":"get","node":{"dir":true,"nodes":[';

@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TlsOptions } from '@shared/contract/connections';
-import { type ClusterSecurity, hasTls, ROOT } from '@shared/contract/local-security';
+import { ROOT } from '@shared/contract/access';
+import { type ClusterSecurity, hasTls } from '@shared/contract/local-security';
 import { writeAtomically } from '../../base/files/atomic-file';
 import { fileFailure } from '../../base/files/file-failure';
 import { PRIVATE_FOLDER } from '../../base/files/modes';

@@ -1,5 +1,6 @@
 import type { TlsOptions } from '@shared/contract/connections';
-import { type ClusterSecurity, ROOT } from '@shared/contract/local-security';
+import { ROOT } from '@shared/contract/access';
+import type { ClusterSecurity } from '@shared/contract/local-security';
 import type { EtcdctlCommand } from '../../base/etcdctl/recorder';
 import { errorText, Failure, isFailure } from '../../base/failure';
 import { type Live, LiveValue, pause } from '../../base/live';

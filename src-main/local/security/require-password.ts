@@ -1,4 +1,4 @@
-import { ROOT } from '@shared/contract/local-security';
+import { ROOT } from '@shared/contract/access';
 import type { EtcdctlCommand } from '../../base/etcdctl/recorder';
 import { isFailure } from '../../base/failure';
 import type { EtcdChannel } from '../../etcd/client/channel';

@@ -3,7 +3,7 @@ import { FileInput, PlugZap, Trash2 } from '@lucide/vue';
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { ConnectionSettings } from '@shared/contract/connection-files';
 import { connectionColours, type RemoteConnection } from '@shared/contract/connections';
-import { freeName } from '@shared/new-connection';
+import { freeName } from '@shared/contract/starting-access';
 import { computed, nextTick, ref, shallowRef, toRefs, useId, watch } from 'vue';
 import { failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';

@@ -11,7 +11,7 @@ import {
   type TlsOptions,
 } from '@shared/contract/connections';
 import { PRESET_START } from '@shared/contract/kubernetes-presets';
-import { startingAccess } from '@shared/new-connection';
+import { startingAccess } from '@shared/contract/starting-access';
 import * as v from 'valibot';
 import type { Words } from '../../i18n/text';
 import { isWhole, numberIn, type TypedNumber } from '../../ui/form/typed-number';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
-import { ROOT } from '@shared/contract/local-security';
+import { ROOT } from '@shared/contract/access';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import { t } from '../../../i18n/text';
 import { failureOf } from '../../../rpc/failure';

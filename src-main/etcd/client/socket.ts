@@ -1,10 +1,10 @@
 import * as net from 'node:net';
 import * as tls from 'node:tls';
-import type { Credentials } from './client/credentials';
-import { lookup } from './client/dials/lookups';
-import type { DialTarget } from './endpoint';
-import { checkServerName, serverNameOf } from './tls/server-name';
-import { addressFor } from './way';
+import type { Credentials } from './credentials';
+import { lookup } from './dials/lookups';
+import type { DialTarget } from '../endpoint';
+import { checkServerName, serverNameOf } from '../tls/server-name';
+import { addressFor } from '../way';
 
 /** What it takes to reach any address of a connection, without its user. */
 export type Reach = Pick<Credentials, 'security' | 'way'>;

@@ -1,6 +1,6 @@
-import type { ConnectionAccess } from './contract/connections';
-import type { RouteSettings } from './contract/routes';
-import { isLoopback } from './loopback';
+import type { ConnectionAccess } from './connections';
+import type { RouteSettings } from './routes';
+import { isLoopback } from '../loopback';
 
 /** The access that a new connection starts with: it asks before each write unless it stays on this machine. */
 export function startingAccess(endpoints: readonly string[], route: RouteSettings['kind']): ConnectionAccess {

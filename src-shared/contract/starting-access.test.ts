@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { freeName } from './new-connection';
+import { freeName } from './starting-access';
 
 it('a new connection gets a name that no other has', () => {
   expect(freeName('a.example', [])).toBe('a.example');
