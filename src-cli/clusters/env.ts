@@ -1,5 +1,5 @@
 import { delimiter, dirname } from 'node:path';
-import { foreignVariables } from '@shared/etcd/variables';
+import { foreignVariables } from '@shared/contract/identity-variables';
 import { isRunning } from '@shared/local/running';
 import { withEngine } from '../../src-main/control/client';
 import { t } from '../../src-renderer/i18n/text';

@@ -3,7 +3,7 @@ import { hasTls } from '@shared/contract/connection-spec';
 import { connectionColours, type ConnectionSpec, ROUND_TRIP_MS } from '@shared/contract/connections';
 import type { MemberRow } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
-import { identityVariables } from '@shared/etcd/variables';
+import { identityVariables } from '@shared/contract/identity-variables';
 import { Failure } from '../base/failure';
 import { derived, type Live } from '../base/live';
 import { AdaptiveTimeouts } from '../etcd/adaptive-timeouts';

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { colourNumber } from '@shared/connection-colour';
 import type { Cluster, ClustersState } from '@shared/contract/local';
 import type { EtcdctlNote } from '@shared/contract/terminal';
-import { identityVariables } from '@shared/etcd/variables';
+import { identityVariables } from '@shared/contract/identity-variables';
 import { Failure } from '../base/failure';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { derived, type Live, LiveValue } from '../base/live';

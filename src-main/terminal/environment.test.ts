@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { foreignVariables } from '@shared/etcd/variables';
+import { foreignVariables } from '@shared/contract/identity-variables';
 import { shellEnvironment } from './environment';
 
 const own = { ETCDCTL_ENDPOINTS: 'http://127.0.0.1:2379' };

@@ -12,7 +12,7 @@ import {
   type TerminalOutput,
   type TerminalsState,
 } from '@shared/contract/terminal';
-import { foreignVariables } from '@shared/etcd/variables';
+import { foreignVariables } from '@shared/contract/identity-variables';
 import { Failure } from '../base/failure';
 import { assertFolderIsOurs } from '../base/files/own-folder';
 import { type Disposable, DisposableStore } from '../base/lifecycle';

@@ -46,9 +46,7 @@ export function newSender(): Sender {
 }
 
 /** The options of a write that the user has confirmed in a dialog that shows its facts and names the cluster. */
-export function asConfirmed<Options extends Partial<Sender> & { readonly signal?: AbortSignal }>(
-  options?: Options,
-) {
+export function asConfirmed(options?: Partial<Sender> & { readonly signal?: AbortSignal }) {
   return { ...options, context: { ...options?.context, confirmed: true } };
 }
 

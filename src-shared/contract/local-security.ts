@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { ROOT } from './access';
 import { clusterSecurities } from './securities';
 
 /**

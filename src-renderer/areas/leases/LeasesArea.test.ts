@@ -380,6 +380,7 @@ describe('a new lease', () => {
 });
 
 describe('the end of a lease', () => {
+  const agreed = asConfirmed(anySender);
   async function asking(keys: number | null, clusterId?: string): Promise<Area> {
     calls.countKeys.mockResolvedValue({ keys, clusterId });
     const view = area();
@@ -396,10 +397,7 @@ describe('the end of a lease', () => {
     expect(view.find('[role=dialog]').text()).toContain('3 keys are deleted with it');
     expect(isReady(view)).toBe(true);
     await submit(view);
-    expect(calls.revoke).toHaveBeenCalledWith(
-      { connection: shown.ref, id: '7b', confirmed: 3 },
-      asConfirmed(anySender),
-    );
+    expect(calls.revoke).toHaveBeenCalledWith({ connection: shown.ref, id: '7b', confirmed: 3 }, agreed);
     expect(view.find('[role=dialog]').exists()).toBe(false);
   });
 
@@ -422,10 +420,7 @@ describe('the end of a lease', () => {
     expect(view.find('[role=dialog]').text()).toContain('5 keys are deleted with it');
     expect(view.find('[role=dialog]').text()).toContain('nothing was revoked');
     await submit(view);
-    expect(calls.revoke).toHaveBeenLastCalledWith(
-      { connection: shown.ref, id: '7b', confirmed: 5 },
-      asConfirmed(anySender),
-    );
+    expect(calls.revoke).toHaveBeenLastCalledWith({ connection: shown.ref, id: '7b', confirmed: 5 }, agreed);
   });
 
   it('is meant for the cluster where the keys were counted, also at a second confirmation', async () => {
@@ -435,7 +430,7 @@ describe('the end of a lease', () => {
       await submit(view);
       expect(calls.revoke).toHaveBeenLastCalledWith(
         expect.objectContaining({ confirmed, clusterId: 'c1' }),
-        asConfirmed(anySender),
+        agreed,
       );
     }
   });

@@ -3,7 +3,7 @@ import { Copy } from '@lucide/vue';
 import type { Cluster } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { envText } from '@shared/env-text';
-import { identityVariables } from '@shared/etcd/variables';
+import { identityVariables } from '@shared/contract/identity-variables';
 import { MASK } from '@shared/values/secrets';
 import { computed } from 'vue';
 import { t } from '../../../i18n/text';

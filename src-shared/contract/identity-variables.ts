@@ -1,4 +1,4 @@
-import type { ConnectionSpec } from '../contract/connections';
+import type { ConnectionSpec } from './connections';
 
 /** The variables that give etcdctl these certificates and this user. It asks for a password that is null. */
 export function identityVariables({
