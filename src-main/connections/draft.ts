@@ -2,7 +2,7 @@ import { CLIENT_KEY_PASSPHRASE, secretNamesOf } from '@shared/contract/connectio
 import type { ConnectionDraft, ConnectionSecrets } from '@shared/contract/connections';
 import { isEncryptedKey, readCertificates } from '../etcd/tls/certificates';
 import { withFullPaths } from './paths';
-import { type ConnectionRecord, passwordName } from './records';
+import { type ConnectionRecord, passwordName } from './stored/records';
 
 /** A draft, with its secrets apart from its settings. */
 interface ReadDraft {

@@ -12,7 +12,7 @@ import type { Way } from '../etcd/way';
 import type { OpenRoute, RouteServices } from '../routes/carrier/route';
 import { openRoute } from '../routes/open-route';
 import { readPreset } from './preset';
-import type { ConnectionRecord } from './records';
+import type { ConnectionRecord } from './stored/records';
 
 /**
  * What lies between the engine and the servers of a remote connection: its route and its certificates, with the secrets that

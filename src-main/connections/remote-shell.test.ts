@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { Failure } from '../base/failure';
 import { LiveValue } from '../base/live';
 import { answeredRow } from '../members/rows.fixture';
-import type { ConnectionRecord } from './records';
+import type { ConnectionRecord } from './stored/records';
 import { type ConnectionNow, following, remoteShell, type RemoteShellOptions } from './remote-shell';
 
 const plain: ConnectionRecord = {

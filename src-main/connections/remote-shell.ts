@@ -10,7 +10,7 @@ import { AdaptiveTimeouts } from '../etcd/adaptive-timeouts';
 import type { ClusterGroup } from '../etcd/cluster-identity';
 import { systemTls } from '../etcd/tls/security';
 import { compareVersions, type Etcdctl, isSameMinor } from './etcdctl-choice';
-import type { ConnectionRecord } from './records';
+import type { ConnectionRecord } from './stored/records';
 
 /** What a shell needs for a connection. */
 export interface ConnectionShell {

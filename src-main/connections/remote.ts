@@ -13,7 +13,7 @@ import { Traffic } from '../etcd/adaptive-timeouts';
 import { onRenewedUser } from '../etcd/tls/renewed-user';
 import type { Link } from './link';
 import { ObservedMembers } from './observed-members';
-import type { ConnectionRecord } from './records';
+import type { ConnectionRecord } from './stored/records';
 import type { ConnectionNow } from './remote-shell';
 import { ShellEnds } from './shell-ends';
 

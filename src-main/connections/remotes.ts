@@ -21,18 +21,18 @@ import { checkCertificates, only, readDraft } from './draft';
 import type { Trial } from './endpoint-test';
 import { Link } from './link';
 import type { ObservedMembers } from './observed-members';
-import { filesOf, partsOf, PemFiles } from './pem-files';
+import { filesOf, partsOf, PemFiles } from './stored/pem-files';
 import {
   type ConnectionRecord,
   connectionsFormat,
   passwordName,
   type StoredConnections,
   unsavedRecord,
-} from './records';
+} from './stored/records';
 import { Remote, type RemoteOptions } from './remote';
 import type { Etcdctl } from './etcdctl-choice';
 import { clusterVersion, type ConnectionShell, following, remoteShell } from './remote-shell';
-import { SecretStore } from './secret-store';
+import { SecretStore } from './stored/secret-store';
 
 export interface RemoteConnectionsOptions extends RouteServices {
   /** null when the host has no store; secrets are then forgotten when the engine ends. */

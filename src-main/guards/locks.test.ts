@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { LiveValue } from '../base/live';
-import type { ConnectionRecord } from '../connections/records';
+import type { ConnectionRecord } from '../connections/stored/records';
 import { Locks } from './locks';
 
 const connection = { kind: 'remote', id: 'saved' } as const;

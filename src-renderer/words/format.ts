@@ -92,9 +92,14 @@ export function formatDay(date: Date): string {
   return date.toLocaleDateString(locale, { month: 'short', day: 'numeric' });
 }
 
+/** Local date, `Dec 24, 2026`. */
+export function formatDate(iso: string): string {
+  return new Date(iso).toLocaleDateString(locale, { dateStyle: 'medium' });
+}
+
 /** Local date and time of day, `Dec 24, 2026 15:11:16`. */
 export function formatDateTime(iso: string): string {
-  return `${new Date(iso).toLocaleDateString(locale, { dateStyle: 'medium' })} ${formatClock(iso)}`;
+  return `${formatDate(iso)} ${formatClock(iso)}`;
 }
 
 /** Share of the allocated bytes that holds no data, in whole percent, rounded up like etcdctl. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { fromText } from '../bytes';
-import { bytesOf } from '../patterns/text';
+import { bytesOf } from '../escaped-text';
 import { live, procedure, writing } from './base/procedures';
 import { connectionRef } from './base/connection-ref';
 import { failureValue } from './base/failures';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { canaryOf, propertiesOf, typeOf } from './config';
-import { escapedOf, plainOf } from './text';
+import { escapedOf, plainOf } from '../escaped-text';
 
 it.each([
   ['true', 'boolean'],

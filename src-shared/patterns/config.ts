@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { isJson, jsonOf } from '../values/json';
 import { edit } from '../contract/patterns';
-import { plainOf } from './text';
+import { plainOf } from '../escaped-text';
 
 /** The key below a configuration's prefix that holds its JSON Schema. Each other key is a property of it. */
 export const SCHEMA = '$schema';

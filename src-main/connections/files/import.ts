@@ -10,6 +10,8 @@ import {
   connectionColours,
   type ConnectionDraft,
   connectionDraft,
+  type ConnectionsState,
+  type KeptPem,
   type PemPart,
 } from '@shared/contract/connections';
 import { colourNumber } from '@shared/connection-colour';
@@ -17,10 +19,10 @@ import { freeName, startingAccess } from '@shared/contract/starting-access';
 import * as v from 'valibot';
 import { Failure, isFailure } from '../../base/failure';
 import { withHome } from '../../base/files/typed-path';
+import type { Live } from '../../base/live';
 import { readCertificates } from '../../etcd/tls/certificates';
 import { pemOf } from '../../etcd/tls/pem';
-import { partsOf } from '../pem-files';
-import type { RemoteConnections } from '../remotes';
+import { partsOf } from '../stored/pem-files';
 import { etcdmanagerSource } from './etcdmanager';
 import { jsonContent } from './json-content';
 import { quorateSource } from './quorate';
@@ -32,7 +34,12 @@ interface ConnectionFile {
   readonly content: Uint8Array;
 }
 
-type Remotes = Pick<RemoteConnections, 'state' | 'save' | 'keepPem'>;
+/** What an import needs of the saved connections. */
+interface Remotes {
+  readonly state: Live<ConnectionsState>;
+  save(id: null, draft: ConnectionDraft): Promise<string>;
+  keepPem(name: string, content: Uint8Array): KeptPem;
+}
 
 /** See `connectionFiles.preview`. */
 export function previewImport(file: ConnectionFile, saved: readonly ConnectionSettings[]): ImportPreview {

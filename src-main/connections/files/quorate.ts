@@ -4,7 +4,7 @@ import { type ConnectionSettings, connectionSettings } from '@shared/contract/co
 import * as v from 'valibot';
 import { Failure } from '../../base/failure';
 import { FileFormat } from '../../base/files/file-format';
-import { connectionsFormat } from '../records';
+import { connectionsFormat } from '../stored/records';
 import { type ConnectionSource, nameIn } from './source';
 
 const FORMAT = 'quorate-connections';

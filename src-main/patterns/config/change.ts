@@ -2,7 +2,7 @@ import { toText } from '@shared/bytes';
 import type { ChangeResult, ConfigChange, Edit } from '@shared/contract/patterns';
 import { signedLeaseId } from '@shared/lease-id';
 import { CANARY, type Canary } from '@shared/patterns/config';
-import { bytesOf, escapedOf } from '@shared/patterns/text';
+import { bytesOf, escapedOf } from '@shared/escaped-text';
 import { type EtcdctlCommand, recorded, type Recorder } from '../../base/etcdctl/recorder';
 import { operation, quoted } from '../../base/etcdctl/txn-text';
 import type { Launcher } from '../../base/programs/launcher';

@@ -1,4 +1,4 @@
-import { escapedOf } from '@shared/patterns/text';
+import { escapedOf } from '@shared/escaped-text';
 import { expect, it } from 'vitest';
 import { problemsOf } from './validate';
 

@@ -2,7 +2,7 @@ import { runInNewContext } from 'node:vm';
 import { type Schema, Validator } from '@cfworker/json-schema';
 import type { Edit, Problem } from '@shared/contract/patterns';
 import { isOfType, isSetting, propertiesOf, SCHEMA, typeOf } from '@shared/patterns/config';
-import { escapedOf, plainOf } from '@shared/patterns/text';
+import { escapedOf, plainOf } from '@shared/escaped-text';
 import { jsonOf } from '@shared/values/json';
 import { errorText, Failure } from '../../base/failure';
 

@@ -2,7 +2,7 @@
 import { Blocks, Play } from '@lucide/vue';
 import type { Site } from '@shared/contract/patterns';
 import { firstClients, PLAYGROUND_PREFIX } from '@shared/contract/playground';
-import { bytesOf } from '@shared/patterns/text';
+import { bytesOf } from '@shared/escaped-text';
 import { computed } from 'vue';
 import { nameOf } from '../../connection/choice';
 import { useConnection } from '../../connection/current';

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { silentLog } from '../../../src-main/base/log';
 import { Link } from '../../../src-main/connections/link';
-import type { ConnectionRecord } from '../../../src-main/connections/records';
+import type { ConnectionRecord } from '../../../src-main/connections/stored/records';
 import { Remote } from '../../../src-main/connections/remote';
 import { systemTls } from '../../../src-main/etcd/tls/security';
 

@@ -1,6 +1,6 @@
 import type { CertificateReport } from '@shared/contract/connections';
-import { locale } from '../../../i18n/language';
 import { t } from '../../../i18n/text';
+import { formatDate } from '../../../words/format';
 
 const DAY_MS = 86_400_000;
 /** Time enough to plan a renewal. */
@@ -23,7 +23,7 @@ export function certificateLines(
     .toSorted((some, other) => Date.parse(some.expiresAt) - Date.parse(other.expiresAt))
     .map(({ role, subject, endpoint, expiresAt }): CertificateLine => {
       const days = Math.floor((Date.parse(expiresAt) - now) / DAY_MS);
-      const date = new Date(expiresAt).toLocaleDateString(locale, { dateStyle: 'medium' });
+      const date = formatDate(expiresAt);
       return {
         id: `${role} ${subject} ${expiresAt}`,
         role: t(`connections.test.certificate.${role}`),

@@ -1,4 +1,4 @@
-import * as patternText from '@shared/patterns/text';
+import * as patternText from '@shared/escaped-text';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CANARY, canaryOf, isOfType, isSetting, propertiesOf, SCHEMA } from '@shared/patterns/config';
-import { escapedOf } from '@shared/patterns/text';
+import { escapedOf } from '@shared/escaped-text';
 import { computed, nextTick, ref, shallowRef, useTemplateRef } from 'vue';
 import { registerCommands } from '../../../actions/commands';
 import { formatList } from '../../../i18n/list';

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { SCHEMA } from '@shared/patterns/config';
-import { escapedOf, plainOf } from '@shared/patterns/text';
+import { escapedOf, plainOf } from '@shared/escaped-text';
 import { computed, ref } from 'vue';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';

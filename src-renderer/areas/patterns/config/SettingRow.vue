@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Trash2, Undo2 } from '@lucide/vue';
 import { isOfType, type Property, typeOf } from '@shared/patterns/config';
-import { escapedOf } from '@shared/patterns/text';
+import { escapedOf } from '@shared/escaped-text';
 import { SIGNS } from '@shared/values/signs';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { t } from '../../../i18n/text';

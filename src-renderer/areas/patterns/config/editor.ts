@@ -1,7 +1,7 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ChangeResult, Edit, SiteChange, SiteState } from '@shared/contract/patterns';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
-import { bytesOf } from '@shared/patterns/text';
+import { bytesOf } from '@shared/escaped-text';
 import { defineStore } from 'pinia';
 import { computed, markRaw, reactive, shallowReactive, shallowRef, watch } from 'vue';
 import { announceChange } from '../../../changes/undo';

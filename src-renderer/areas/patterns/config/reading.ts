@@ -1,4 +1,4 @@
-import { plainOf } from '@shared/patterns/text';
+import { plainOf } from '@shared/escaped-text';
 
 interface Reading {
   /** See `plainOf`. */

@@ -1,7 +1,7 @@
 import { toText } from '@shared/bytes';
 import type { ReadyPlan } from '@shared/contract/changes';
 import type { SiteChange, SiteState } from '@shared/contract/patterns';
-import { bytesOf } from '@shared/patterns/text';
+import { bytesOf } from '@shared/escaped-text';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';

@@ -4,7 +4,7 @@ import { MAX_ROWS } from '@shared/contract/base/procedures';
 import type { PlanRow, ReadyPlan } from '@shared/contract/changes';
 import { PLAYGROUND_PREFIX } from '@shared/contract/playground';
 import { CANARY, MAX_SETTINGS, SCHEMA } from '@shared/patterns/config';
-import { bytesOf, escapedOf } from '@shared/patterns/text';
+import { bytesOf, escapedOf } from '@shared/escaped-text';
 import { openReview } from '../../../changes/review';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';

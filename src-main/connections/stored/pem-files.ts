@@ -3,11 +3,11 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { PemPart } from '@shared/contract/connections';
 import type { SshHost } from '@shared/contract/routes';
-import { writeAtomically } from '../base/files/atomic-file';
-import { fileFailure } from '../base/files/file-failure';
-import { assertFolderIsOurs } from '../base/files/own-folder';
-import { readRegularSync } from '../base/files/regular-file';
-import { readPemFile } from '../etcd/tls/pem';
+import { writeAtomically } from '../../base/files/atomic-file';
+import { fileFailure } from '../../base/files/file-failure';
+import { assertFolderIsOurs } from '../../base/files/own-folder';
+import { readRegularSync } from '../../base/files/regular-file';
+import { readPemFile } from '../../etcd/tls/pem';
 import type { ConnectionRecord } from './records';
 
 /**

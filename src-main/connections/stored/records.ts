@@ -1,8 +1,8 @@
 import { type ConnectionSpec, remoteConnection, ROUND_TRIP_MS } from '@shared/contract/connections';
 import { PRESET_START } from '@shared/contract/kubernetes-presets';
 import * as v from 'valibot';
-import { FileFormat } from '../base/files/file-format';
-import { systemTls } from '../etcd/tls/security';
+import { FileFormat } from '../../base/files/file-format';
+import { systemTls } from '../../etcd/tls/security';
 
 /** A connection as saved to disk. */
 const connectionRecord = v.object({

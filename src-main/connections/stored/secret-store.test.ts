@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { silentLog } from '../base/log';
+import { silentLog } from '../../base/log';
 import { SecretStore } from './secret-store';
 
 /** A store that decrypts when `unlock` is called. */

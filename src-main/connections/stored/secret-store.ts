@@ -1,8 +1,8 @@
 import type { ConnectionSecrets } from '@shared/contract/connections';
-import { errorText } from '../base/failure';
-import type { OpenSecrets, Secrets } from '../base/host/capabilities';
-import { type Live, LiveValue } from '../base/live';
-import type { Log } from '../base/log';
+import { errorText } from '../../base/failure';
+import type { OpenSecrets, Secrets } from '../../base/host/capabilities';
+import { type Live, LiveValue } from '../../base/live';
+import type { Log } from '../../base/log';
 
 /** A connection with its secrets as they are on disk, encrypted. */
 interface Holder {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { escapedOf, plainOf } from './text';
+import { escapedOf, plainOf } from './escaped-text';
 
 it.each(['', 'a\r\nb', '\\x41\\', '\ufeffä\u202e😀\u{e0001}\0'])('%j survives escaping', (plain) => {
   expect(plainOf(escapedOf(plain))).toBe(plain);

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { TestCa } from '../../test/support/etcd/certificates';
+import { TestCa } from '../../../test/support/etcd/certificates';
 import { partsOf, PemFiles } from './pem-files';
 
 let folder: string;

@@ -1,5 +1,5 @@
-import { fromText, readPoint, toText } from '../bytes';
-import { TextBuilder } from '../text-builder';
+import { fromText, readPoint, toText } from './bytes';
+import { TextBuilder } from './text-builder';
 
 /** The bytes of a text that `toText` wrote, or that the contract has checked. */
 export function bytesOf(escaped: string): Uint8Array {
