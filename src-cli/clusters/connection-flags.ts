@@ -3,7 +3,7 @@ import { connectionNamespace, type TlsOptions } from '@shared/contract/connectio
 import type { RouteSettings } from '@shared/contract/routes';
 import * as v from 'valibot';
 import { readEndpoints } from '../../src-renderer/areas/connections/endpoints';
-import { readProxyAddress, readSshAddress } from '../../src-renderer/areas/connections/route/addresses';
+import { readProxyAddress, readSshAddress } from '../../src-renderer/connection/route-addresses';
 import { t } from '../../src-renderer/i18n/text';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';

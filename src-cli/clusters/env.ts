@@ -51,6 +51,7 @@ export const env: Run<Options> = async (invocation) => {
   const stale = foreignVariables(all).filter((name) => name in process.env);
   const shell = options.shell ?? usersShell(process.env, process.platform);
   await output.result({ variables: all, unset: stale }, () => shellLines(shell, all, stale).join('\n'));
+  if (password === null && 'ETCDCTL_USER' in variables) output.note(texts.clusters.env.noPassword);
   for (const note of notes) {
     if (note.kind === 'missing') output.note(texts.clusters.env.noEtcdctl);
     if (note.kind === 'serverName') output.note(t('terminal.note.serverName', note));

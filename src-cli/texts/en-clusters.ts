@@ -166,6 +166,7 @@ export const clusters = {
   },
 
   env: {
+    noPassword: 'The password is not printed. etcdctl asks for it; in a script, set ETCDCTL_PASSWORD.',
     noEtcdctl: 'No etcdctl was found. Install one, or download etcd in the settings of the window.',
   },
 

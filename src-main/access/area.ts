@@ -2,6 +2,7 @@ import { bytesEqual } from '@shared/bytes';
 import type { Accounts } from '@shared/contract/access';
 import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import type { ReadFrom } from '@shared/contract/base/read-from';
+import { withoutLearners } from '@shared/contract/members';
 import { recorded, type Recorder } from '../base/etcdctl/recorder';
 import { DisposableStore } from '../base/lifecycle';
 import { derived } from '../base/live';
@@ -21,7 +22,7 @@ import { holdersOf, marksOf, permittedTo } from './questions';
 import { serviceEnv } from './service-env';
 
 interface Needs {
-  readonly connections: Pick<Connections, 'client' | 'specOfAll'>;
+  readonly connections: Pick<Connections, 'client' | 'specOfAll' | 'members'>;
   readonly remotes: Pick<RemoteConnections, 'signIn' | 'recordOf'>;
   readonly clusters: Pick<LocalClusters, 'setUser'>;
   readonly commands: Recorder;
@@ -82,12 +83,12 @@ export function accessArea({ connections, remotes, clusters, commands }: Needs, 
       else await remotes.signIn(connection.id, login);
     };
 
-  /** A service dials the endpoints as the user typed them, and has no use for a file of this machine unless it runs here. */
+  /** A service dials the endpoints as the user typed them, not the local ends of a route. */
   async function addressOf(connection: ConnectionRef) {
-    if (connection.kind === 'remote')
-      return { endpoints: remotes.recordOf(connection.id)?.endpoints ?? [], ca: null };
-    const { endpoints, tls } = await connections.specOfAll(connection);
-    return { endpoints, ca: tls?.ca ?? null };
+    const saved = connection.kind === 'remote' ? remotes.recordOf(connection.id) : undefined;
+    const { endpoints, tls } = saved ?? (await connections.specOfAll(connection));
+    const { rows } = connections.members(connection).state.value;
+    return { endpoints: withoutLearners(endpoints, rows), ca: tls?.ca ?? null };
   }
 
   const router = {

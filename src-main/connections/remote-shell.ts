@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hasTls } from '@shared/contract/connection-spec';
 import { connectionColours, type ConnectionSpec, ROUND_TRIP_MS } from '@shared/contract/connections';
-import type { MemberRow } from '@shared/contract/members';
+import { type MemberRow, withoutLearners } from '@shared/contract/members';
 import type { EtcdctlNote } from '@shared/contract/terminal';
 import { identityVariables } from '@shared/contract/identity-variables';
 import { Failure } from '../base/failure';
@@ -208,11 +208,7 @@ function endpointsOf(
   member: string | null,
   rows: readonly MemberRow[],
 ): readonly string[] {
-  // etcdctl picks an endpoint at random, and a learner refuses a watch.
-  const voters = endpoints.filter(
-    (each) => !rows.find(({ endpoint }) => endpoint === each)?.status?.isLearner,
-  );
-  if (member === null) return voters.length > 0 ? voters : endpoints;
+  if (member === null) return withoutLearners(endpoints, rows);
   if (endpoints.includes(member)) return [member];
   const named = rows.filter(({ name }) => name === member).map(({ endpoint }) => endpoint);
   if (named.length === 0) throw new Failure('NOT_FOUND', { what: 'node', name: member });

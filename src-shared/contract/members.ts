@@ -262,3 +262,11 @@ export function mixedEndpoints(clusters: NonNullable<MembersState['clusters']>):
   const all = clusters.flatMap(({ endpoints }) => endpoints);
   return all.filter((endpoint, at) => all.indexOf(endpoint) < at);
 }
+
+/** The endpoints to give to another client: it picks one at random, and a learner refuses most calls. All of them if no other is left. */
+export function withoutLearners(endpoints: readonly string[], rows: readonly MemberRow[]): readonly string[] {
+  const voters = endpoints.filter(
+    (each) => !rows.find(({ endpoint }) => endpoint === each)?.status?.isLearner,
+  );
+  return voters.length > 0 ? voters : endpoints;
+}

@@ -165,6 +165,8 @@ export default {
     copied: 'Copied as .env',
     done: '{user} has access',
     doneText: 'Save these lines now. The password cannot be shown again.',
+    needsCertificate: 'This connection uses a client certificate, so the service may need one of its own.',
+    behindRoute: 'These endpoints are as seen from {hop}.',
     copy: 'Copy .env',
     show: 'Show password',
     showHint: 'Shows the password on the screen',

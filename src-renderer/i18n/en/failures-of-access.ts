@@ -67,8 +67,8 @@ export default {
     next: 'Try again. If it keeps happening, check that all members have the same --auth-token keys and the right time, and that a token lasts longer than an upload takes.',
   },
   PASSWORD_MISSING: {
-    what: 'The password of user “{user}” is no longer available.',
-    next: 'Enter it again in the connection’s settings.',
+    what: 'Quorate has no password for the user “{user}”.',
+    next: 'Choose “Sign in…” under Cluster.',
   },
   SECRET_WITHHELD: {
     what: 'The saved password was not saved for {hosts}.',

@@ -1,6 +1,7 @@
 export default {
   title: 'Guards',
   cluster: 'Cluster',
+  through: 'through {hop}',
   access: {
     'read-write': 'Read and write',
     confirm: 'Confirm each write',

@@ -67,7 +67,7 @@ const write = computed((): Write | null => {
 </script>
 
 <template>
-  <ServiceEnv v-if="made" v-model:open="open" v-bind="made" />
+  <ServiceEnv v-if="made" v-model:open="open" v-bind="made" :connection="connection" />
   <WriteDialog
     v-else-if="accounts"
     v-model:open="open"

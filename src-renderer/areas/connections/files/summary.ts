@@ -1,7 +1,7 @@
 import type { ConnectionSettings } from '@shared/contract/connection-files';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
-import { hopsOf } from '../route/addresses';
+import { hopsOf } from '../../../connection/route-addresses';
 
 /** Where a connection leads, and as whom, in one line. */
 export function summaryOf({ endpoints, route, user, namespace }: ConnectionSettings): string {

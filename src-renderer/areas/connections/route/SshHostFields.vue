@@ -6,7 +6,7 @@ import { t } from '../../../i18n/text';
 import UiCombobox from '../../../ui/form/UiCombobox.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
-import { addressText, readSshAddress } from './addresses';
+import { addressText, readSshAddress } from '../../../connection/route-addresses';
 import type { HostField, HostForm, RouteField } from './route-form';
 import SecretField from './SecretField.vue';
 

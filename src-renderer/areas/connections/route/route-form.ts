@@ -3,7 +3,7 @@ import { proxySecret, type RouteSecret, sshSecret } from '@shared/contract/route
 import { kubernetesName, type RouteSettings, routeSettings, type SshHost } from '@shared/contract/routes';
 import * as v from 'valibot';
 import type { TextsIn, Words } from '../../../i18n/text';
-import { addressText, readProxyAddress, readSshAddress } from './addresses';
+import { addressText, readProxyAddress, readSshAddress } from '../../../connection/route-addresses';
 
 /** An SSH host, as typed. */
 export interface HostForm {
