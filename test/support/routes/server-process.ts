@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Disposable } from '../../../src-main/base/lifecycle';
@@ -37,5 +38,6 @@ export async function startServer(
     await dispose();
     throw error;
   }
-  return { pid: child.pid ?? 0, output: () => output, dispose };
+  assert(child.pid);
+  return { pid: child.pid, output: () => output, dispose };
 }
