@@ -8,6 +8,7 @@ const ALLOWED = new Set([
   'MIT',
   'ISC',
   '0BSD',
+  'Unlicense',
   'BSD-2-Clause',
   'BSD-3-Clause',
   'Apache-2.0',

@@ -30,7 +30,8 @@ export function shippedPackages(root) {
     if (folder === null || FOR_A_SYSTEM.test(name)) return;
     const {
       version,
-      license,
+      licenses,
+      license = licenses?.[0]?.type,
       dependencies = {},
     } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     const key = `${name}@${version}`;

@@ -16,12 +16,14 @@ it.each([
   ['at a revision', { compare, success: [write, readOld] }],
   ['a key that it does not compare', { success: [write], failure: [read] }],
 ])('a transaction that writes, and reads %s, is never sent', (_, request) => {
-  expect(() => admit(false, KV.method.txn, create(TxnRequestSchema, request))).toThrow('different data');
+  expect(() => admit(() => false, KV.method.txn, create(TxnRequestSchema, request))).toThrow(
+    'different data',
+  );
 });
 
 it.each([
   ['reads what it compares', { compare, success: [write], failure: [read] }],
   ['only reads', { success: [readOld] }],
 ])('a transaction that %s is sent', (_, request) => {
-  expect(() => admit(false, KV.method.txn, create(TxnRequestSchema, request))).not.toThrow();
+  expect(() => admit(() => false, KV.method.txn, create(TxnRequestSchema, request))).not.toThrow();
 });

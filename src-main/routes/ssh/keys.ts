@@ -34,10 +34,9 @@ export class KeyRing {
     };
     const offerFile = async (path: string) => {
       if (offerHeld(await publicHalfOf(path)) || host.settings.signIn === 'agent') return;
-      const key = await this.#load(path, passphrase);
+      const key = await this.#load(path, passphrase, !host.keyFiles.includes(path));
       if (key instanceof Failure) problems.push(key);
       else if (key) offered.set(idOf(key), { type: 'publickey', username, key });
-      else if (host.keyFiles.includes(path)) problems.push(unusable(path, 'no such file'));
     };
     for (const path of host.keyFiles) await offerFile(path);
     if (!host.identitiesOnly) for (const id of held.keys()) if (!offered.has(id)) offerHeld(id);
@@ -45,20 +44,24 @@ export class KeyRing {
     return { methods: [...offered.values()], publicKeys: [...offered.keys()], problem: problems[0] ?? null };
   }
 
-  /** null for a file that does not exist. */
-  async #load(path: string, passphrase: string | undefined): Promise<ParsedKey | Failure | null> {
+  /** null for an optional file that does not exist. */
+  async #load(
+    path: string,
+    passphrase: string | undefined,
+    isOptional: boolean,
+  ): Promise<ParsedKey | Failure | null> {
     let text: string;
     try {
       text = await readRegular(path, MAX_KEY_BYTES);
     } catch (error) {
-      return systemErrorCode(error) === 'ENOENT'
+      return isOptional && systemErrorCode(error) === 'ENOENT'
         ? null
         : unusable(path, errorText(error).replace(/^\w+: |,.*/g, ''));
     }
     const cacheKey = JSON.stringify([passphrase, text]);
     const key = this.#parsed.get(cacheKey) ?? parsed(text, passphrase);
     this.#parsed.set(cacheKey, key);
-    if (!(key instanceof Error)) return key.isPrivateKey() ? key : unusable(path, 'it is a public key');
+    if (!(key instanceof Error)) return key.isPrivateKey() ? key : new Failure('SSH_KEY_PUBLIC', { path });
     return /passphrase/i.test(key.message)
       ? new Failure('SSH_KEY_LOCKED', { path })
       : unusable(path, key.message);

@@ -7,6 +7,7 @@ import type { StorePart } from '../../connection/store-part.fixture';
 import { fakeEngine } from '../../rpc/fake-engine.fixture';
 import { fakeList } from '../../rpc/fake-list.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
+import { asConfirmed } from '../../rpc/wire';
 import { dialogInPlace, isLocked } from '../../ui/overlays/real-dialog.fixture';
 import { plainDialog } from '../../ui/overlays/plain-dialog.fixture';
 import GrantLease from './GrantLease.vue';
@@ -121,6 +122,6 @@ it('keeps a lease alive where it was granted, even if another connection is show
   view.unmount();
   finish();
   await flushPromises();
-  expect(calls.keepAlive).toHaveBeenCalledExactlyOnceWith({ connection, id: '7b' });
+  expect(calls.keepAlive).toHaveBeenCalledExactlyOnceWith({ connection, id: '7b' }, asConfirmed());
   expect(wasLocked).toBe(true);
 });

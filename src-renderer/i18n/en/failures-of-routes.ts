@@ -68,6 +68,10 @@ export default {
     what: 'The SSH key {path} cannot be used: {detail}.',
     next: 'Choose a private key in OpenSSH’s format. For a security key or a certificate, use the system’s ssh.',
   },
+  SSH_KEY_PUBLIC: {
+    what: '{path} is a public key.',
+    next: 'Choose the private key, which has the same name without “.pub”.',
+  },
   SSH_KEY_LOCKED: {
     what: 'The passphrase of the SSH key {path} is missing or wrong.',
     next: 'Enter it in the connection’s settings, or add the key to your SSH agent.',

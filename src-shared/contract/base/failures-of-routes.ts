@@ -44,6 +44,8 @@ export const routeFailures = {
   /** There is no key to try: no agent with a key, and no key file. */
   SSH_NO_KEY: v.object({ hop: v.string() }),
   SSH_KEY_UNUSABLE: v.object({ path: v.string(), detail: v.string() }),
+  /** The file has only the public half of a key, and no agent holds the other. */
+  SSH_KEY_PUBLIC: v.object({ path: v.string() }),
   /** The key is encrypted, and its passphrase is missing or wrong. */
   SSH_KEY_LOCKED: v.object({ path: v.string() }),
   /** `~/.ssh/config` reaches the host in a way that only the system's ssh follows. */
