@@ -16,7 +16,6 @@ const allowed: ReadonlyMap<string, string> = new Map([
   ['no launcher for lookups', 'a bug of ours'],
   ['This transaction could leave', 'a bug of ours'],
   ['no row …', 'a bug of ours'],
-  ['… is missing', 'a bug of ours'],
   ['No area knows the connection', 'a bug of ours'],
   ['The namespace cannot be read', 'a bug of ours'],
   ['The certificates are not loaded', 'a bug of ours'],

@@ -280,8 +280,8 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
         serverName: null,
         skipVerify: false,
       };
-      const draft = { colour: 'teal' as const, endpoints: [endpoint], tls, roundTripMs: 0 };
-      const id = await remotes.save(null, { ...draft, name: user, user, password });
+      const draft = { colour: 'teal' as const, endpoints: [endpoint], tls };
+      const id = await remotes.save(null, v.parse(connectionDraft, { ...draft, name: user, user, password }));
       return workloadWith({
         client: () => remotes.client(id),
         target: () => remotes.spec(id),
