@@ -24,6 +24,7 @@ import { withServices } from '../../support/drills';
 import { endpointStatus } from '../../support/etcd/endpoint-status';
 import { etcdFolders, isLast, startCluster, type TestCluster } from '../../support/etcd/etcd';
 import { enableAuth, startTlsCluster } from '../../support/etcd/secured';
+import { usualSettings } from '../../support/connection-draft';
 import { launcher } from '../../support/launcher';
 import { leader, plan as clusterPlan } from '../../support/local-clusters';
 import { TcpProxy } from '../../support/tcp-proxy';
@@ -280,8 +281,8 @@ describe.each(etcdFolders())('a workload on etcd $version', (etcd) => {
         serverName: null,
         skipVerify: false,
       };
-      const draft = { colour: 'teal' as const, endpoints: [endpoint], tls };
-      const id = await remotes.save(null, v.parse(connectionDraft, { ...draft, name: user, user, password }));
+      const draft = { ...usualSettings, colour: 'teal' as const, endpoints: [endpoint], tls, roundTripMs: 0 };
+      const id = await remotes.save(null, { ...draft, name: user, user, password });
       return workloadWith({
         client: () => remotes.client(id),
         target: () => remotes.spec(id),
