@@ -9,6 +9,7 @@ import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { EtcdChannel } from '../../../src-main/etcd/client/channel';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { openCredentials } from '../../../src-main/etcd/client/credentials';
+import { wayThrough } from '../../../src-main/etcd/way';
 import { Keyspace } from '../../../src-main/keys/keyspace';
 import { etcdSource } from '../../../src-main/keys/source/etcd-source';
 import { MemberObserver } from '../../../src-main/members/observer';
@@ -85,23 +86,14 @@ describe.each(manners)('a server that %s', (_, greet) => {
   });
 });
 
-it('a dial that hangs after one that failed tells why that one failed', async () => {
-  let asked = 0;
-  const placeOf = () =>
-    asked++ === 0 ? Promise.reject(new Error('no tunnel')) : new Promise<never>(() => undefined);
-  const channel = new EtcdChannel('http://etcd.invalid:2379', {
-    route: { kind: 'detour', placeOf },
-    deadlineMs: 300,
+it('an endpoint that its route cannot reach is not dialled, and the route says why', async () => {
+  const server = await listen();
+  const channel = new EtcdChannel(server.endpoint, { way: wayThrough({}), deadlineMs: 300 });
+  onTestFinished(() => channel.dispose());
+  await expect(channel.unary(Maintenance.method.status, {})).rejects.toMatchObject({
+    data: { reason: { kind: 'no-route-to-host' } },
   });
-  const failure = () => channel.unary(Maintenance.method.status, {}).catch((error: unknown) => error);
-  try {
-    const first = await failure();
-    expect(first).toMatchObject({ data: { reason: { kind: 'said', detail: 'no tunnel' } } });
-    expect(await failure()).toMatchObject({ data: { reason: { kind: 'said', detail: 'no tunnel' } } });
-    expect(asked).toBe(2);
-  } finally {
-    channel.dispose();
-  }
+  expect(server.connections).toBe(0);
 });
 
 it('a server that drops its connection at each call is not probed more often for each call that it got', async () => {
