@@ -29,6 +29,12 @@ import { guardsArea } from './guards/area';
 import { Locks } from './guards/locks';
 import { WriteGuard } from './guards/write-guard';
 import { routesArea } from './routes/area';
+import { storageArea } from './storage/area';
+import { usageArea } from './usage/area';
+import { backupsArea } from './backups/area';
+import { snapshotsArea } from './snapshots/area';
+import { metricsArea } from './metrics/area';
+import { doctorArea } from './doctor/area';
 
 type AreaServices = EngineServices & { readonly locks: Locks };
 
@@ -59,6 +65,12 @@ const areas = {
   access: accessArea,
   guards: guardsArea,
   routes: routesArea,
+  storage: storageArea,
+  usage: usageArea,
+  backups: backupsArea,
+  snapshots: snapshotsArea,
+  metrics: metricsArea,
+  doctor: doctorArea,
   // Opened last and so disposed of first, because jobs use the other areas.
   jobs: jobsArea,
 } satisfies { readonly [Name in AreaName]: OpenArea<AreaServices, Name> };

@@ -15,6 +15,12 @@ import { workloadArea } from './areas/workload/area';
 import { timelineArea } from './areas/timeline/area';
 import { accessArea } from './areas/access/area';
 import { guardsArea } from './areas/guards/area';
+import { storageArea } from './areas/storage/area';
+import { usageArea } from './areas/usage/area';
+import { backupsArea } from './areas/backups/area';
+import { snapshotsArea } from './areas/snapshots/area';
+import { metricsArea } from './areas/metrics/area';
+import { doctorArea } from './areas/doctor/area';
 
 /** Every area, in the order of the rail and of the dock. This list is all the window knows about the areas. */
 export const areas: readonly Area[] = [
@@ -34,4 +40,10 @@ export const areas: readonly Area[] = [
   drillsArea,
   timelineArea,
   guardsArea,
+  storageArea,
+  usageArea,
+  backupsArea,
+  snapshotsArea,
+  metricsArea,
+  doctorArea,
 ];

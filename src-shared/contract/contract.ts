@@ -24,6 +24,12 @@ import { timeline } from './timeline';
 import { access } from './access';
 import { guards } from './guards';
 import { routes } from './routes';
+import { storage } from './storage';
+import { usage } from './usage';
+import { backups } from './backups';
+import { snapshots } from './snapshots';
+import { metrics } from './metrics';
+import { doctor } from './doctor';
 
 /** Everything that a window can ask of the engine, over any transport: one entry per area. */
 export const contract = {
@@ -53,6 +59,12 @@ export const contract = {
   access,
   guards,
   routes,
+  storage,
+  usage,
+  backups,
+  snapshots,
+  metrics,
+  doctor,
 };
 
 /** The name of an area, the same on both sides. */

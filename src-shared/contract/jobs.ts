@@ -7,6 +7,10 @@ import { sourcesJobs } from './sources';
 import { keysJobs } from './keys';
 import { leasesJobs } from './leases';
 import { searchJobs } from './search';
+import { storageJobs } from './storage';
+import { usageJobs } from './usage';
+import { backupsJobs } from './backups';
+import { snapshotsJobs } from './snapshots';
 import { toolchainJobs } from './toolchain';
 
 /** The data of a text. */
@@ -27,6 +31,10 @@ export const jobKinds = {
   ...sourcesJobs,
   ...leasesJobs,
   ...searchJobs,
+  ...snapshotsJobs,
+  ...backupsJobs,
+  ...usageJobs,
+  ...storageJobs,
 } as const satisfies Readonly<Record<string, KindOfJob>>;
 
 type Kinds = typeof jobKinds;

@@ -7,6 +7,9 @@ import leases from './failures-of-leases';
 import members from './failures-of-members';
 import routes from './failures-of-routes';
 import users from './failures-of-users';
+import storage from './failures-of-storage';
+import backups from './failures-of-backups';
+import snapshots from './failures-of-snapshots';
 import sources from './failures-of-sources';
 
 /**
@@ -151,6 +154,9 @@ export default {
   ...sources,
   ...formats,
   ...history,
+  ...snapshots,
+  ...backups,
+  ...storage,
   ...users,
   ...routes,
   ENDPOINT_UNREACHABLE: {

@@ -38,6 +38,12 @@ import timeline from './timeline';
 import access from './access';
 import guards from './guards';
 import routes from './routes';
+import storage from './storage';
+import usage from './usage';
+import backups from './backups';
+import snapshots from './snapshots';
+import metrics from './metrics';
+import doctor from './doctor';
 
 /** How figures are written, as a BCP 47 tag. */
 export const locale = 'en-US';
@@ -84,4 +90,10 @@ export const texts = {
   access,
   guards,
   routes,
+  storage,
+  usage,
+  backups,
+  snapshots,
+  metrics,
+  doctor,
 };

@@ -1,3 +1,7 @@
+import storage from './jobs-of-storage';
+import usage from './jobs-of-usage';
+import backups from './jobs-of-backups';
+import snapshots from './jobs-of-snapshots';
 import sources from './jobs-of-sources';
 
 /** Work that takes a while and can be cancelled. */
@@ -75,6 +79,10 @@ export default {
   /** For each kind of job: its title in each state, and its steps. */
   kind: {
     ...sources,
+    ...snapshots,
+    ...backups,
+    ...usage,
+    ...storage,
     applyChange: {
       running: '{doing}',
       done: '{did} | {did}. {first} had changed since the review, and was left alone. | {did}. {n} others had changed since the review, and were left alone, such as {first}.',

@@ -7,6 +7,9 @@ import { fileFailures } from './failures-of-files';
 import { routeFailures } from './failures-of-routes';
 import { userFailures } from './failures-of-users';
 import { memberFailures } from './failures-of-members';
+import { storageFailures } from './failures-of-storage';
+import { backupFailures } from './failures-of-backups';
+import { snapshotFailures } from './failures-of-snapshots';
 import { localFailures } from './failures-of-local';
 import {
   answerReason,
@@ -66,6 +69,9 @@ const single = {
   ...sourceFailures,
   ...changeFailures,
   ...historyFailures,
+  ...snapshotFailures,
+  ...backupFailures,
+  ...storageFailures,
   ...memberFailures,
   ...userFailures,
   ...routeFailures,

@@ -1,0 +1,10 @@
+import { LiveValue } from '../base/live';
+import type { Implementer } from '../rpc/implementer';
+import { serveLive } from '../rpc/streams';
+
+/** Registers the area. List here the services that it needs. */
+export function usageArea(_services: object, os: Implementer['usage']) {
+  const state = new LiveValue({ since: new Date().toISOString() });
+  const router = { watch: os.watch.handler(({ signal }) => serveLive(state, signal)) };
+  return { router };
+}

@@ -1,0 +1,4 @@
+export default {
+  title: 'Backups',
+  since: 'Since {since}',
+};

@@ -1,0 +1,4 @@
+export default {
+  title: 'Doctor',
+  since: 'Since {since}',
+};

@@ -1,0 +1,2 @@
+/** Failures of backups. */
+export default {};

@@ -1,0 +1,2 @@
+/** Failures of snapshots. */
+export default {};

@@ -1,0 +1,2 @@
+/** Failures of storage. */
+export default {};

@@ -1,0 +1,4 @@
+export default {
+  title: 'Metrics',
+  since: 'Since {since}',
+};

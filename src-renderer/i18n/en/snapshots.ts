@@ -1,0 +1,4 @@
+export default {
+  title: 'Snapshots',
+  since: 'Since {since}',
+};

@@ -1,0 +1,4 @@
+export default {
+  title: 'Usage',
+  since: 'Since {since}',
+};

@@ -1,0 +1,2 @@
+/** The failures of backups. See `failures.ts`. */
+export const backupFailures = {} as const;

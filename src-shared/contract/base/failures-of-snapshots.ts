@@ -1,0 +1,2 @@
+/** The failures of snapshots. See `failures.ts`. */
+export const snapshotFailures = {} as const;

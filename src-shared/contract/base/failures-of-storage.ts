@@ -1,0 +1,2 @@
+/** The failures of storage. See `failures.ts`. */
+export const storageFailures = {} as const;
