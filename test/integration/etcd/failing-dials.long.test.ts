@@ -74,6 +74,16 @@ describe.each(manners)('a server that %s', (_, greet) => {
     expect(server.connections).toBe(watched);
   });
 
+  it('is not dialled when its route cannot reach it, and the route says why', async () => {
+    const server = await listen();
+    const channel = new EtcdChannel(server.endpoint, { way: wayThrough({}), deadlineMs: 300 });
+    onTestFinished(() => channel.dispose());
+    await expect(channel.unary(Maintenance.method.status, {})).rejects.toMatchObject({
+      data: { reason: { kind: 'no-route-to-host' } },
+    });
+    expect(server.connections).toBe(0);
+  });
+
   it('is not dialled when nobody asks', async () => {
     const server = await listen();
     const { client } = connectTo(server.endpoint);
@@ -84,16 +94,6 @@ describe.each(manners)('a server that %s', (_, greet) => {
     await pause(1100);
     expect(server.connections).toBe(asked);
   });
-});
-
-it('an endpoint that its route cannot reach is not dialled, and the route says why', async () => {
-  const server = await listen();
-  const channel = new EtcdChannel(server.endpoint, { way: wayThrough({}), deadlineMs: 300 });
-  onTestFinished(() => channel.dispose());
-  await expect(channel.unary(Maintenance.method.status, {})).rejects.toMatchObject({
-    data: { reason: { kind: 'no-route-to-host' } },
-  });
-  expect(server.connections).toBe(0);
 });
 
 it('a server that drops its connection at each call is not probed more often for each call that it got', async () => {
