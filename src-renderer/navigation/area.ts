@@ -3,6 +3,7 @@ import { inject, type Component, type InjectionKey } from 'vue';
 import type { TextKey } from '../i18n/text';
 import type { ClusterKind } from '../members/cluster-kind';
 import type { MenuItem } from '../ui/overlays/menu';
+import type { ClusterTabId } from './cluster-tab';
 
 /** What an area shows, and the button that opens it. */
 interface Shown {
@@ -26,6 +27,14 @@ export interface Area {
   readonly always?: Component;
   /** What the cluster view shows for one kind of connection. */
   readonly clusterKind?: ClusterKind;
+  /** A tab of the Cluster area. It is mounted while it is shown, in a panel that scrolls, and stays when the connection changes. */
+  readonly clusterTab?: {
+    readonly id: Exclude<ClusterTabId, 'overview'>;
+    readonly title: TextKey;
+    readonly component: Component;
+  };
+  /** A `<section>` of the Storage tab, with its own heading. It is mounted anew for each connection. */
+  readonly storageSection?: Component;
   /** Shown in the cluster view while there are no connections. */
   readonly start?: Component;
   /**

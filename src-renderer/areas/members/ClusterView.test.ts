@@ -47,7 +47,9 @@ function view(change: Partial<ClusterParts>) {
   return mount(ClusterView, {
     shallow: true,
     props: { kind },
-    global: { stubs: { UiFailure: false, UiBanner: false } },
+    global: {
+      stubs: { UiFailure: false, UiBanner: false, ClusterTabs: { template: '<div><slot /></div>' } },
+    },
   });
 }
 

@@ -21,6 +21,7 @@ import UiFailure from '../../ui/UiFailure.vue';
 import AlarmBanner from './alarm/AlarmBanner.vue';
 import DivergenceBanner from './alarm/DivergenceBanner.vue';
 import ClusterHeader from './ClusterHeader.vue';
+import ClusterTabs from './ClusterTabs.vue';
 import MemberDetail from './MemberDetail.vue';
 import MemberRing from './MemberRing.vue';
 import MemberTable from './table/MemberTable.vue';
@@ -63,7 +64,7 @@ const header = computed(() => {
       :title="t('members.unknown')"
       :text="t('members.unknownText')"
     />
-    <template v-else>
+    <ClusterTabs v-else>
       <div class="flex shrink-0 items-start gap-2 px-3 pb-2">
         <StoryLines class="flex-1" :lines="parts.story" />
         <UiIconButton
@@ -127,6 +128,6 @@ const header = computed(() => {
         :state="later.state"
         :views="later.members"
       />
-    </template>
+    </ClusterTabs>
   </template>
 </template>

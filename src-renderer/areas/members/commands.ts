@@ -3,6 +3,7 @@ import { registerCommands, type Command } from '../../actions/commands';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
+import { provideClusterTabPlace } from '../../navigation/cluster-tab';
 import { useDock } from '../../navigation/dock';
 import { isPresenting, startPresenting, stopPresenting } from '../../navigation/presenting';
 
@@ -10,6 +11,7 @@ import { isPresenting, startPresenting, stopPresenting } from '../../navigation/
 export function registerMemberCommands(): void {
   const connection = useConnection();
   const members = useMembers();
+  provideClusterTabPlace();
   // The stage needs a cluster, and has no dock.
   watch(
     () => connection.ref,

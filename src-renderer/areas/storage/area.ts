@@ -1,8 +1,11 @@
-import { Square } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
 import type { Area } from '../../navigation/area';
-import StorageArea from './StorageArea.vue';
 
 export const storageArea: Area = {
   id: 'storage',
-  view: { place: 'rail', title: 'storage.title', icon: Square, component: StorageArea },
+  clusterTab: {
+    id: 'storage',
+    title: 'storage.title',
+    component: defineAsyncComponent(() => import('./StorageTab.vue')),
+  },
 };

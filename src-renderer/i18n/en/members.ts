@@ -2,6 +2,7 @@
 export default {
   title: 'Cluster',
   loading: 'Loading clusters…',
+  tabs: { label: 'Views of the cluster', overview: 'Overview' },
   unknown: 'Not known',
   unknownText: 'Quorate does not answer this window, so what the members do now is not known.',
 
