@@ -6,6 +6,7 @@ export const HELPER_ENTRIES = {
   relay: 'src-main/local/relay/main.ts',
   schema: 'src-main/patterns/config/process.ts',
   search: 'src-main/keys/search/thread.ts',
+  snapshot: 'src-main/snapshots/reader/process.ts',
   values: 'src-main/values/thread.ts',
   workload: 'src-main/workload/thread.ts',
 } as const;
