@@ -17,7 +17,7 @@ export interface LocalConnections {
   shell(cluster: string, member: string | null): Promise<ConnectionShell>;
 }
 
-type Remotes = Pick<RemoteConnections, 'has' | 'client' | 'members' | 'spec' | 'shell'>;
+type Remotes = Pick<RemoteConnections, 'has' | 'isSnapshot' | 'client' | 'members' | 'spec' | 'shell'>;
 
 /** Everything that a window can connect to, local or remote. NOT_FOUND when a connection does not exist. */
 export class Connections {
@@ -39,6 +39,11 @@ export class Connections {
 
   has(ref: ConnectionRef): boolean {
     return ref.kind === 'local' ? this.#local.has(ref.cluster) : this.#remote.has(ref.id);
+  }
+
+  /** Whether it is a snapshot file, which has keys and their history, but no running members. */
+  isSnapshot(ref: ConnectionRef): boolean {
+    return ref.kind === 'remote' && this.#remote.isSnapshot(ref.id);
   }
 
   /**

@@ -77,7 +77,12 @@ describe('a connection', () => {
     const again = open(weak);
     const { name, colour, endpoints, user, roundTripMs } = draft;
     const kept = { ...shown, id, name, colour, endpoints, user, tls, roundTripMs, hasPassword: true };
-    expect(again.state.value).toEqual({ connections: [kept], secretsKept: true, problem: null });
+    expect(again.state.value).toEqual({
+      connections: [kept],
+      snapshots: [],
+      secretsKept: true,
+      problem: null,
+    });
     expect((await again.shell(id, null)).env).toMatchObject({
       ETCDCTL_USER: 'alice',
       ETCDCTL_PASSWORD: 'wonder:land',
@@ -267,7 +272,7 @@ it('connections that an older app saved are there in full, and stay so when one 
     connections: readonly { colour: string; password: string | null }[];
   };
   const remotes = open(weak);
-  const kept = { secretsKept: true, problem: null };
+  const kept = { snapshots: [], secretsKept: true, problem: null };
   expect(remotes.state.value).toEqual({
     ...kept,
     connections: [

@@ -8,6 +8,7 @@ import type {
   ConnectionSpec,
   ConnectionsState,
   KeptPem,
+  OpenSnapshot,
 } from '@shared/contract/connections';
 import { Failure } from '../base/failure';
 import type { OpenSecrets } from '../base/host/capabilities';
@@ -58,6 +59,7 @@ export class RemoteConnections implements Disposable {
   readonly #unsaved = new Map<string, Remote>();
   /** The saved connection that an unsaved one was opened like. */
   readonly #origins = new Map<string, string>();
+  readonly #snapshots = new Map<string, OpenSnapshot>();
   readonly #state: LiveValue<ConnectionsState>;
   #isUnlocked: (id: string) => boolean = () => false;
   #saving: Promise<unknown> = Promise.resolve();
@@ -106,6 +108,10 @@ export class RemoteConnections implements Disposable {
     return this.#get(id).record.access;
   }
 
+  isSnapshot(id: string): boolean {
+    return this.#snapshots.has(id);
+  }
+
   /** The saved connection that an unsaved one was opened like; `id` itself for any other. */
   originOf(id: string): string {
     return this.#origins.get(id) ?? id;
@@ -146,6 +152,7 @@ export class RemoteConnections implements Disposable {
     const dispose = async () => {
       if (!this.#unsaved.delete(id)) return;
       this.#origins.delete(id);
+      this.#snapshots.delete(id);
       this.#secrets.forget(id);
       const closed = remote.dispose();
       // Lets the areas release what they hold for it.
@@ -153,6 +160,21 @@ export class RemoteConnections implements Disposable {
       await closed;
     };
     return { id, dispose };
+  }
+
+  /** As `open`, for the server of a snapshot file. The state lists it among the snapshots. */
+  openSnapshot(endpoint: string, file: Omit<OpenSnapshot, 'id'>): Disposable & { readonly id: string } {
+    const { namespace } = file;
+    const opened = this.open({
+      endpoints: [endpoint],
+      tls: null,
+      user: null,
+      access: 'read-only',
+      namespace,
+    });
+    this.#snapshots.set(opened.id, { ...file, id: opened.id });
+    this.#publish();
+    return opened;
   }
 
   /**
@@ -360,7 +382,8 @@ export class RemoteConnections implements Disposable {
       ),
     }));
     const problem = this.#file.problem?.value ?? null;
-    return { connections, secretsKept: this.#secrets.kept.value, problem };
+    const snapshots = [...this.#snapshots.values()];
+    return { connections, snapshots, secretsKept: this.#secrets.kept.value, problem };
   }
 
   #publish(): void {

@@ -15,7 +15,8 @@ beforeEach(() => {
   locks = new Locks({
     recordOf: () => record as ConnectionRecord | undefined,
     originOf: () => connection.id,
-    state: new LiveValue({ connections: [], secretsKept: false, problem: null }),
+    isSnapshot: () => false,
+    state: new LiveValue({ connections: [], snapshots: [], secretsKept: false, problem: null }),
   });
   published = [];
   locks.onChange(() => published.push(locks.value.unlocked.length));

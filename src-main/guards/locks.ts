@@ -8,7 +8,7 @@ import { Listeners } from '../base/listeners';
 import { derived, type Live } from '../base/live';
 import type { RemoteConnections } from '../connections/remotes';
 
-type Remotes = Pick<RemoteConnections, 'recordOf' | 'originOf' | 'state'>;
+type Remotes = Pick<RemoteConnections, 'recordOf' | 'originOf' | 'isSnapshot' | 'state'>;
 
 /** A timer stands still while the machine sleeps, so the clock is read again and again instead. Milliseconds. */
 const LOOK_MS = 1000;
@@ -68,7 +68,7 @@ export class Locks implements Live<GuardsState>, Disposable {
     if (connection.kind === 'local') return;
     const { id } = connection;
     if (!this.remotes.recordOf(id)) throw new Failure('NOT_FOUND', { what: 'connection', name: id });
-    if (!this.#hasLock(id)) return;
+    if (!this.#hasLock(id) || this.remotes.isSnapshot(id)) return;
     const origin = this.remotes.originOf(id);
     this.#unlocks.set(origin, {
       until: Date.now() + UNLOCK_MINUTES * 60_000,

@@ -1,10 +1,13 @@
-import { LiveValue } from '../base/live';
+import { Failure } from '../base/failure';
 import type { Implementer } from '../rpc/implementer';
-import { serveLive } from '../rpc/streams';
 
-/** Registers the area. List here the services that it needs. */
+/** Registers the area of snapshot files. */
 export function snapshotsArea(_services: object, os: Implementer['snapshots']) {
-  const state = new LiveValue({ since: new Date().toISOString() });
-  const router = { watch: os.watch.handler(({ signal }) => serveLive(state, signal)) };
+  const router = {
+    open: os.open.handler(({ input }) => {
+      throw new Failure('SNAPSHOT_UNUSABLE', { path: input.path, reason: null });
+    }),
+    close: os.close.handler(() => undefined),
+  };
   return { router };
 }

@@ -1,5 +1,5 @@
 import type { Cluster } from '@shared/contract/local';
-import type { RemoteConnection } from '@shared/contract/connections';
+import type { OpenSnapshot, RemoteConnection } from '@shared/contract/connections';
 import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
@@ -12,7 +12,7 @@ import { colourOf, connectionColour } from './colour';
 import { useRemotes } from './remotes';
 import { storedSelection, storeSelection } from './selection';
 
-/** A connection of the window, local or remote, as lists show it. */
+/** A connection of the window, as lists show it. */
 export type Connection =
   | {
       readonly kind: 'local';
@@ -28,6 +28,13 @@ export type Connection =
       readonly name: string;
       readonly colour: string;
       readonly remote: RemoteConnection;
+    }
+  | {
+      readonly kind: 'snapshot';
+      readonly ref: ConnectionRef;
+      readonly name: string;
+      readonly colour: string;
+      readonly snapshot: OpenSnapshot;
     };
 
 /**
@@ -54,16 +61,23 @@ export const useConnection = defineStore('connection', () => {
       colour: colourOf(remote.colour),
       remote,
     })),
+    ...remotes.snapshots.map((snapshot) => ({
+      kind: 'snapshot' as const,
+      ref: { kind: 'remote' as const, id: snapshot.id },
+      name: snapshot.name,
+      colour: colourOf('grey'),
+      snapshot,
+    })),
   ]);
 
   const wanted = shallowRef(storedSelection());
   const shown = shallowRef<ConnectionRef | null>(null);
   watch(
-    [() => feed.state, () => remotes.connections, () => remotes.told, wanted],
+    [() => feed.state, () => remotes.connections, () => remotes.snapshots, () => remotes.told, wanted],
     () => {
       const known = {
         clusters: feed.state?.clusters ?? null,
-        remotes: remotes.told ? remotes.connections : null,
+        remotes: remotes.told ? [...remotes.connections, ...remotes.snapshots] : null,
       };
       const chosen = chooseConnection(known, wanted.value, shown.value);
       if (!isSameConnection(chosen, shown.value)) shown.value = chosen;
@@ -90,9 +104,10 @@ export const useConnection = defineStore('connection', () => {
     return remotes.told && remotes.problem === null && remotes.error === null;
   }
 
-  /** Whether a connection refuses writes now: it is read-only, and not unlocked. */
+  /** Whether a connection refuses writes now: it is a snapshot, or read-only and not unlocked. */
   function isReadOnly(ref: ConnectionRef): boolean {
     const found = find(ref);
+    if (found?.kind === 'snapshot') return true;
     return found?.kind === 'remote' && locks.accessOf(found.remote) === 'read-only';
   }
 
@@ -113,6 +128,8 @@ export const useConnection = defineStore('connection', () => {
     /** The local cluster on display; null for a remote one. */
     cluster: computed(() => (current.value?.kind === 'local' ? current.value.cluster : null)),
     remote: computed(() => (current.value?.kind === 'remote' ? current.value.remote : null)),
+    /** The snapshot file on display. `cluster` and `remote` are null then, although `ref` is a remote one. */
+    snapshot: computed(() => (current.value?.kind === 'snapshot' ? current.value.snapshot : null)),
     /** See `isReadOnly`. Controls ask `writeRefusal`, which has the sentence. */
     readOnly: computed(() => shown.value !== null && isReadOnly(shown.value)),
     /** What etcd lets the connection's user do; null while that is not known. */

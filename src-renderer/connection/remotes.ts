@@ -24,6 +24,7 @@ export type Question =
 export const useRemotes = defineStore('remotes', () => {
   const feed = useLive((signal) => engine.connections.watch({}, { signal }));
   const connections = computed(() => feed.state.value?.connections ?? []);
+  const snapshots = computed(() => feed.state.value?.snapshots ?? []);
   /** Whether the list has arrived, or has failed to load. */
   const told = computed(() => feed.state.value !== null || feed.error.value !== null);
   const problem = computed(() => feed.state.value?.problem ?? null);
@@ -38,6 +39,8 @@ export const useRemotes = defineStore('remotes', () => {
 
   return {
     connections,
+    /** The snapshot files that are open. */
+    snapshots,
     told,
     /** Why saved connections are not listed and none can be saved; null when all is well. */
     problem,

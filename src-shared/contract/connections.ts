@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { fromText } from '../bytes';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
+import { decimal } from './base/numbers';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 import { hopReport, type RouteSettings, routeSettings } from './routes';
@@ -183,8 +184,29 @@ export const connectionDraft = v.object({
 });
 export type ConnectionDraft = v.InferOutput<typeof connectionDraft>;
 
+/** A snapshot file that is open as a connection. Its reference is a remote one. It is read-only, and cannot be unlocked. */
+export const openSnapshot = v.object({
+  id: v.string(),
+  /** The name of the file. */
+  name: v.string(),
+  /** null for an upload. */
+  path: v.nullable(v.string()),
+  namespace: v.string(),
+  /** The connection that it is a backup of; null when that is not known. */
+  origin: v.nullable(connectionRef),
+  revision: decimal,
+  /** When the file was last written, in ISO 8601. A snapshot holds no date. */
+  modifiedAt: v.string(),
+  /** Bytes. */
+  size: v.number(),
+  /** The minor version of etcd that its data needs; null when the file does not say. */
+  etcd: v.nullable(v.string()),
+});
+export type OpenSnapshot = v.InferOutput<typeof openSnapshot>;
+
 export const connectionsState = v.object({
   connections: v.array(remoteConnection),
+  snapshots: v.array(openSnapshot),
   /** Whether passwords outlive the engine, encrypted by the system's store; otherwise they are kept in memory. */
   secretsKept: v.boolean(),
   /**

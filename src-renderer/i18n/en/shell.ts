@@ -17,6 +17,8 @@ export default {
     local: 'local, etcd {version}',
     remote: 'remote',
     remoteVersion: 'remote, etcd {version}',
+    snapshot: 'snapshot, revision {revision}, {date}',
+    openSnapshot: 'Open a snapshot…',
     endpoints: '{first} | {first} and {more} more',
     newConnection: 'New connection…',
     switchTo: 'Switch to {name}',
@@ -41,7 +43,7 @@ export default {
     copied: 'Name copied',
     noMatch: 'No connection matches',
     noMatchText: 'Names and endpoints are searched.',
-    place: { local: 'local', remote: 'remote' },
+    place: { local: 'local', remote: 'remote', snapshot: 'snapshot' },
     column: {
       name: 'Name',
       place: 'Where',

@@ -1,17 +1,18 @@
 <script setup lang="ts">
-import { Cable, ChevronsUpDown, List, Plus } from '@lucide/vue';
+import { Cable, ChevronsUpDown, FileArchive, List, Plus } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { registerCommands, runCommand } from '../../actions/commands';
 import { t } from '../../i18n/text';
 import { isSameConnection, nameOf } from '../../connection/choice';
 import { useConnection, type Connection } from '../../connection/current';
 import { useRemotes } from '../../connection/remotes';
+import { askForSnapshot } from '../../connection/snapshots';
 import type { MenuItem } from '../../ui/overlays/menu';
 import UiColourMark from '../../ui/UiColourMark.vue';
 import UiEndpoint from '../../ui/UiEndpoint.vue';
 import UiMenu from '../../ui/overlays/UiMenu.vue';
 import { showConnection } from '../../navigation/show-connection';
-import { useConnectionState, useShownVersion } from './connection-state';
+import { snapshotText, useConnectionState, useShownVersion } from './connection-state';
 import ConnectionList from './ConnectionList.vue';
 
 /** What the window is connected to, and the way to something else. */
@@ -38,6 +39,7 @@ const version = useShownVersion();
 const kind = computed(() => {
   const named = { version: version.value };
   if (connection.cluster) return t('shell.connection.local', named);
+  if (connection.snapshot) return snapshotText(connection.snapshot);
   if (!connection.remote) return null;
   return t(version.value === '' ? 'shell.connection.remote' : 'shell.connection.remoteVersion', named);
 });
@@ -47,6 +49,7 @@ function hintOf(each: Connection): string {
     return [t('shell.connection.local', { version: each.cluster.version }), stateOf(each)]
       .filter(Boolean)
       .join(' · ');
+  if (each.kind === 'snapshot') return snapshotText(each.snapshot);
   const { endpoints } = each.remote;
   const first = (endpoints[0] ?? '').replace(/^https?:\/\//, '');
   const where = t('shell.connection.endpoints', { first, more: endpoints.length - 1 }, endpoints.length);
@@ -67,12 +70,11 @@ const entries = (kindOf: Connection['kind']) =>
     }));
 const separator = { kind: 'separator' } as const;
 const items = computed<readonly MenuItem[]>(() => {
-  const [local, remote] = [entries('local'), entries('remote')];
+  const groups = [entries('local'), entries('remote'), entries('snapshot')].filter(
+    ({ length }) => length > 0,
+  );
   return [
-    ...local,
-    ...(local.length > 0 && remote.length > 0 ? [separator] : []),
-    ...remote,
-    ...(local.length + remote.length > 0 ? [separator] : []),
+    ...groups.flatMap((group) => [...group, separator]),
     {
       kind: 'item',
       id: 'new',
@@ -87,7 +89,14 @@ const items = computed<readonly MenuItem[]>(() => {
       icon: Cable,
       run: () => (remotes.asking = { about: 'create' }),
     },
-    ...(local.length + remote.length > 0
+    {
+      kind: 'item',
+      id: 'openSnapshot',
+      label: t('shell.connection.openSnapshot'),
+      icon: FileArchive,
+      run: () => askForSnapshot(),
+    },
+    ...(groups.length > 0
       ? [
           {
             kind: 'item' as const,

@@ -41,7 +41,6 @@ export function columnsOfConnections(): readonly Column<ConnectionColumn>[] {
 
 /** A cell, as text and as it is copied. */
 export function connectionCell(each: Connection, column: ConnectionColumn, known: Known): CopiedCell {
-  const isLocal = each.kind === 'local';
   switch (column) {
     case 'name':
       return { text: each.name };
@@ -55,13 +54,16 @@ export function connectionCell(each: Connection, column: ConnectionColumn, known
       return { text: known.dbSize === null ? '' : formatBytes(known.dbSize), value: known.dbSize };
     case 'alarms':
       return { text: known.alarms };
-    case 'endpoints': {
-      const endpoints = isLocal ? each.cluster.nodes.map((node) => node.clientUrl) : each.remote.endpoints;
-      return { text: endpoints.join(',') };
-    }
+    case 'endpoints':
+      return { text: addressesOf(each).join(',') };
     case 'version':
       return { text: known.version };
     case 'user':
-      return { text: isLocal ? '' : (each.remote.user ?? '') };
+      return { text: each.kind === 'remote' ? (each.remote.user ?? '') : '' };
   }
+}
+
+function addressesOf(each: Connection): readonly string[] {
+  if (each.kind === 'snapshot') return [each.snapshot.path ?? ''];
+  return each.kind === 'local' ? each.cluster.nodes.map((node) => node.clientUrl) : each.remote.endpoints;
 }

@@ -1,3 +1,4 @@
+import type { OpenSnapshot } from '@shared/contract/connections';
 import type { Glance } from '@shared/contract/members';
 import { glanceOf, versionsOf } from '@shared/health/glance';
 import { computed, type ComputedRef } from 'vue';
@@ -7,7 +8,7 @@ import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { useMembers } from '../../members/members';
 import { transportState } from '../../rpc/engine';
-import { shortened } from '../../words/format';
+import { formatDateTime, formatNumber, shortened } from '../../words/format';
 import { clusterWord } from '../status/cluster-word';
 
 /** The etcd version of the shown connection, or several during a rolling upgrade; '' while it is not known. */
@@ -17,6 +18,14 @@ export function useShownVersion(): ComputedRef<string> {
   return computed(() => {
     const { cluster } = connection;
     return versionsText(members.state ? versionsOf(members.state, cluster !== null) : [], cluster?.version);
+  });
+}
+
+/** What a snapshot is, in place of a cluster's version and state. */
+export function snapshotText({ revision, modifiedAt }: OpenSnapshot): string {
+  return t('shell.connection.snapshot', {
+    revision: formatNumber(revision),
+    date: formatDateTime(modifiedAt),
   });
 }
 

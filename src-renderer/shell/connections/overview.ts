@@ -8,6 +8,7 @@ import { alarmsText } from '../../members/alarms';
 import { toneOf } from '../../members/health-tone';
 import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
+import { formatDateTime } from '../../words/format';
 import { localState, remoteState, versionsText } from './connection-state';
 
 /** What is known of a connection besides its record. A text is '' while it is not known. */
@@ -58,6 +59,15 @@ function knownOf(each: Connection, glance: Glance | null | undefined): Known {
       version: versionsText(glance?.versions ?? [], each.cluster.version),
     };
     return { ...(glance && isRunning(each.cluster) ? figuresOf(glance) : NOTHING), ...own };
+  }
+  if (each.kind === 'snapshot') {
+    const { snapshot } = each;
+    return {
+      ...NOTHING,
+      state: formatDateTime(snapshot.modifiedAt),
+      version: snapshot.etcd ?? '',
+      dbSize: snapshot.size,
+    };
   }
   if (glance === null) return { ...NOTHING, state: t('shell.connection.unusable'), tone: 'text-danger' };
   const state = glance && remoteState(glance);
