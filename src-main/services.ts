@@ -21,6 +21,7 @@ import { UnfinishedJobs } from './jobs/unfinished-jobs';
 import { ClusterClients } from './local/cluster-clients';
 import { LocalClusters } from './local/local-clusters';
 import { localShells } from './local/shell';
+import { Metrics } from './metrics/metrics';
 import { Patterns } from './patterns/patterns';
 import type { SettingsStore } from './settings/settings';
 import { Sources } from './sources/sources';
@@ -62,6 +63,7 @@ export interface EngineServices extends ServicesOptions {
   readonly recordings: Recordings;
   readonly workloads: Workloads;
   readonly patterns: PerConnection<Patterns>;
+  readonly metrics: Metrics;
   /** Records the actions of the windows. */
   readonly commands: CommandLog;
 }
@@ -119,6 +121,7 @@ export async function openServices(
   const journal = parts.add(new Journal(join(dataFolder, 'changes'), log));
   const changes = new DirectWrites(journal, (to) => connections.client(to));
   const timelines = parts.add(new Timelines(clusters, connections));
+  const metrics = parts.add(new Metrics(connections));
   return {
     ...options,
     info: appInfo(options),
@@ -138,6 +141,7 @@ export async function openServices(
       new PerConnection((to) => new Patterns(to, { ...options, connections, timelines }), Infinity),
     ),
     recordings: parts.add(new Recordings(join(dataFolder, 'recordings'), timelines)),
+    metrics,
     commands,
   };
 }

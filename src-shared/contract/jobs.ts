@@ -11,6 +11,7 @@ import { storageJobs } from './storage';
 import { usageJobs } from './usage';
 import { backupsJobs } from './backups';
 import { snapshotsJobs } from './snapshots';
+import { upgradeJobs } from './upgrade';
 import { toolchainJobs } from './toolchain';
 
 /** The data of a text. */
@@ -31,6 +32,7 @@ export const jobKinds = {
   ...sourcesJobs,
   ...leasesJobs,
   ...searchJobs,
+  ...upgradeJobs,
   ...snapshotsJobs,
   ...backupsJobs,
   ...usageJobs,

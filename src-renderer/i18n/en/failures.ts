@@ -84,17 +84,17 @@ export default {
   },
   ETCD_REPLACED: {
     what: 'The etcd at {path} is now {version}, not {chosen}. Another version can change the data for good.',
-    next: 'While the cluster is stopped, choose “Change etcd…” in its menu. Confirm this version there, or pick another one.',
+    next: 'While the cluster is stopped, choose “Upgrade etcd…” in its menu. Confirm this version there, or pick another one.',
   },
   ETCD_GONE: {
     what: 'etcd {version} is no longer at {path}.',
-    next: 'Put it back, or choose another etcd in the cluster’s menu: “Change etcd…”.',
+    next: 'Put it back, or choose another etcd in the cluster’s menu: “Upgrade etcd…”.',
   },
   ETCD_DOWNGRADE: {
     what: 'The data of this cluster was written by etcd {written}; etcd {version} cannot read it.',
     next: 'Choose {written}, a later patch of it, or a newer version.',
     nextDown:
-      'Choose {written} or a later patch of it. To step back for good, start the cluster with that, run “etcdctl downgrade enable {version}” in its terminal, wait until the members’ storage version has changed, then stop it and change its etcd again.',
+      'Choose {written} or a later patch of it. To step back for good, start the cluster with that, and then choose {version} while it runs.',
   },
   ETCD_STEPWISE: {
     what: 'The data of this cluster was written by etcd {written}; etcd {version} cannot take it over in one step.',
@@ -110,7 +110,7 @@ export default {
   },
   ETCD_TOO_OLD: {
     what: 'etcd {version} is too old: Quorate works with {minimum} and later.',
-    next: 'Download a newer version under Settings > etcd. For an existing cluster, choose it in the cluster’s menu: “Change etcd…”.',
+    next: 'Download a newer version under Settings > etcd. For an existing cluster, choose it in the cluster’s menu: “Upgrade etcd…”.',
   },
   ETCD_IN_USE: {
     what: 'etcd {version} is in use by {clusters}.',
@@ -142,7 +142,7 @@ export default {
   },
   WRONG_ARCHITECTURE: {
     what: 'The program at {path} is made for {found}; this machine needs {wanted}.',
-    next: 'Download the version for this machine under Settings > etcd. For an existing cluster, choose it in the cluster’s menu: “Change etcd…”.',
+    next: 'Download the version for this machine under Settings > etcd. For an existing cluster, choose it in the cluster’s menu: “Upgrade etcd…”.',
   },
   PACKAGE_FAILED: {
     what: 'The package could not be installed: {reason}.',

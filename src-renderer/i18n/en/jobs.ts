@@ -2,6 +2,7 @@ import storage from './jobs-of-storage';
 import usage from './jobs-of-usage';
 import backups from './jobs-of-backups';
 import snapshots from './jobs-of-snapshots';
+import upgrade from './jobs-of-upgrade';
 import sources from './jobs-of-sources';
 
 /** Work that takes a while and can be cancelled. */
@@ -79,6 +80,7 @@ export default {
   /** For each kind of job: its title in each state, and its steps. */
   kind: {
     ...sources,
+    ...upgrade,
     ...snapshots,
     ...backups,
     ...usage,
