@@ -89,6 +89,8 @@ export const tlsOptions = v.object({
 export type TlsOptions = v.InferOutput<typeof tlsOptions>;
 
 const endpoints = v.pipe(v.array(endpointUrl), v.minLength(1), v.maxLength(MAX_ENDPOINTS));
+/** Where members serve /metrics, if not at their endpoints. */
+const metricsUrls = v.pipe(v.array(endpointUrl), v.maxLength(MAX_ENDPOINTS));
 const userName = v.pipe(v.string(), v.minLength(1));
 const roundTripMs = v.pipe(
   v.number(),
@@ -130,6 +132,8 @@ export interface ConnectionSpec<Password = string> {
   readonly certificates?: Certificates;
   /** The round trip to assume until one is measured. Milliseconds. */
   readonly roundTripMs?: number;
+  /** Only for `open`: see the setting of that name. */
+  readonly metricsUrls?: string[];
 }
 
 const connectionSpec: v.GenericSchema<ConnectionSpec> = v.object({
@@ -141,6 +145,7 @@ const connectionSpec: v.GenericSchema<ConnectionSpec> = v.object({
   route: v.exactOptional(routeSettings),
   secrets: v.exactOptional(secrets),
   roundTripMs: v.exactOptional(roundTripMs),
+  metricsUrls: v.exactOptional(metricsUrls),
 });
 
 /** The settings of a connection, except for its secrets. */
@@ -160,6 +165,7 @@ const settings = {
   access: v.optional(connectionAccess, 'read-write'),
   namespace: v.optional(connectionNamespace, ''),
   route: v.optional(routeSettings, { kind: 'direct' }),
+  metricsUrls: v.exactOptional(metricsUrls),
 };
 
 /** A connection to a remote cluster. Its secrets never leave the engine. */
