@@ -4,7 +4,7 @@ import type { JobReport } from '../jobs/running-job';
 import { writerOf } from './formats/formats';
 import { markedAsMasked } from './formats/masked';
 import type { OpenConnection } from './source';
-import { writePrivateFile } from './export/private-file';
+import { writePrivateFile } from '../base/files/private-file';
 import { type Decode, secretsIn } from './export/secrets';
 
 interface Export extends Pick<ExportRequest, 'format' | 'options' | 'secrets'> {

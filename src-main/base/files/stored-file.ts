@@ -11,7 +11,8 @@ export interface StoredFileOptions<T extends object> {
   readonly path: string;
   readonly format: FileFormat<T>;
   /** The name of the content in the log and in NOT_PERMITTED. */
-  readonly what: 'settings' | 'preferences' | 'connections' | 'jobs' | 'schemas' | 'bookmarks' | 'watches';
+  readonly what:
+    'settings' | 'preferences' | 'connections' | 'jobs' | 'schemas' | 'bookmarks' | 'watches' | 'backups';
   readonly log: Log;
   readonly now?: () => Date;
 }

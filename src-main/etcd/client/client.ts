@@ -259,9 +259,7 @@ export class EtcdClient implements Disposable {
   ): Promise<MessageShape<O>> {
     const { present } = this.lineage;
     const message = await this.#prepared(method, request, signal);
-    this.#refuseDivided();
-    const upstream = this.#upstreams.find((each) => each.endpoint === endpoint);
-    if (!upstream) throw new Failure('NOT_FOUND', { what: 'node', name: endpoint });
+    const upstream = this.upstreamAt(endpoint);
     const options = {
       ...(writes(method, message) && present),
       ...expected,
@@ -271,6 +269,14 @@ export class EtcdClient implements Disposable {
     return upstream.call((channel) =>
       channel.unary(method, message, { ...options, extendsDeadline, needsLeader }),
     );
+  }
+
+  /** One of the endpoints, for a stream that must come from its member. NOT_FOUND, DIFFERENT_CLUSTERS. */
+  upstreamAt(endpoint: string): Upstream {
+    this.#refuseDivided();
+    const upstream = this.#upstreams.find((each) => each.endpoint === endpoint);
+    if (!upstream) throw new Failure('NOT_FOUND', { what: 'node', name: endpoint });
+    return upstream;
   }
 
   /** Runs reads that need one endpoint. It waits for one and moves to another as `call` does, and fails in the same way. */

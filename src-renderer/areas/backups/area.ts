@@ -1,8 +1,3 @@
-import { Square } from '@lucide/vue';
 import type { Area } from '../../navigation/area';
-import BackupsArea from './BackupsArea.vue';
 
-export const backupsArea: Area = {
-  id: 'backups',
-  view: { place: 'rail', title: 'backups.title', icon: Square, component: BackupsArea },
-};
+export const backupsArea: Area = { id: 'backups' };
