@@ -22,6 +22,7 @@ import { ClusterClients } from './local/cluster-clients';
 import { LocalClusters } from './local/local-clusters';
 import { localShells } from './local/shell';
 import { Metrics } from './metrics/metrics';
+import { Backups } from './backups/backups';
 import { Patterns } from './patterns/patterns';
 import type { SettingsStore } from './settings/settings';
 import { Sources } from './sources/sources';
@@ -64,6 +65,8 @@ export interface EngineServices extends ServicesOptions {
   readonly workloads: Workloads;
   readonly patterns: PerConnection<Patterns>;
   readonly metrics: Metrics;
+  /** Saves verified snapshots, and lists them. */
+  readonly backups: Backups;
   /** Records the actions of the windows. */
   readonly commands: CommandLog;
 }
@@ -122,6 +125,7 @@ export async function openServices(
   const changes = new DirectWrites(journal, (to) => connections.client(to));
   const timelines = parts.add(new Timelines(clusters, connections));
   const metrics = parts.add(new Metrics(connections));
+  const backups = new Backups({ dataFolder, connections, clusters, remotes, jobs, commands, log });
   return {
     ...options,
     info: appInfo(options),
@@ -142,6 +146,7 @@ export async function openServices(
     ),
     recordings: parts.add(new Recordings(join(dataFolder, 'recordings'), timelines)),
     metrics,
+    backups,
     commands,
   };
 }
