@@ -6,8 +6,8 @@ import { type Disposable, DisposableStore, toDisposable } from '../base/lifecycl
 import { type Live, LiveValue } from '../base/live';
 import type { EtcdClient } from '../etcd/client/client';
 import { asReadFrom } from '../etcd/expected-cluster';
-import { type AuthStatus, authStatusOf } from './auth-status';
-import { type Listing, type Names, readAgain, readAll } from './read-accounts';
+import { type AuthStatus, authStatusOf } from '../etcd/accounts/auth-status';
+import { type Listing, type Names, readAgain, readAll } from '../etcd/accounts/read-accounts';
 
 /** Without a revision, everything is read again so seldom that the Raft log grows by two entries a second at most. */
 const REST_PER_NAME_MS = 500;

@@ -8,7 +8,7 @@ import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
 import type { ExpectedCluster } from '../etcd/expected-cluster';
 import { grantPermissionCommand, revokePermissionCommand } from './etcdctl';
-import { isMissing } from './read-accounts';
+import { isMissing } from '../etcd/accounts/read-accounts';
 
 export interface Login {
   readonly name: string;

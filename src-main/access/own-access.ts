@@ -5,9 +5,9 @@ import { Failure, isFailure } from '../base/failure';
 import { newPassword } from '../base/secrets/new-password';
 import { listRoles } from '../etcd/calls/roles';
 import { listUsers, userRoles } from '../etcd/calls/users';
-import { authStatusOf } from './auth-status';
+import { authStatusOf } from '../etcd/accounts/auth-status';
 import { type Edits, isUnanswered, type Login } from './edits';
-import { isMissing } from './read-accounts';
+import { isMissing } from '../etcd/accounts/read-accounts';
 
 /* The changes that could lock the connection out. For their failures see the contract. */
 

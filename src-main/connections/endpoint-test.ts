@@ -18,7 +18,7 @@ import { KV } from '../etcd/gen/kv_pb';
 import { hexId } from '../etcd/ids';
 import { truncated } from '../base/bytes/truncate';
 import { status } from '../etcd/calls/maintenance';
-import { ownCertificates, serverCertificate } from './certificate-reports';
+import { ownCertificates, serverCertificate } from '../etcd/client/certificate-reports';
 import type { Link } from './link';
 
 /** Settings to test, with a link of their own. */

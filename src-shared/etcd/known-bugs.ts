@@ -38,9 +38,14 @@ export function forgetsLearners(version: string): boolean {
   return isBefore(version, Infinity, 31, 12);
 }
 
-/** Whether a version is older than these patches of 3.4, 3.5 and 3.6. An empty one is not, because only newer servers hide theirs. */
-function isBefore(version: string, of34: number, of35: number, of36 = 0): boolean {
+/** Whether a user of etcd `version` can get past the range of their role. Mended in 3.5.37, 3.6.18 and 3.7.5. */
+export function bypassesRanges(version: string): boolean {
+  return isBefore(version, Infinity, 37, 18, 5);
+}
+
+/** Whether a version is older than these patches of 3.4 to 3.7. An empty one is not, because only newer servers hide theirs. */
+function isBefore(version: string, of34: number, of35: number, of36 = 0, of37 = 0): boolean {
   const [major = 0, minor = 0, patch = 0] = version.split('.').map((part) => parseInt(part, 10));
   if (major !== 3) return major < 3;
-  return minor < 4 || patch < ([of34, of35, of36][minor - 4] ?? 0);
+  return minor < 4 || patch < ([of34, of35, of36, of37][minor - 4] ?? 0);
 }

@@ -8,6 +8,7 @@ import {
   summaryOf,
 } from '@shared/contract/drills';
 import type { Story } from '@shared/contract/stories';
+import { inMarkdown } from '@shared/markdown';
 import { sentenceIn, titleIn } from '@shared/story/sentences';
 import { visibleText } from '@shared/visible-text';
 import { escapeHtml } from '../../base/host/notice-page';
@@ -51,7 +52,8 @@ export function reportText(
     ...changes,
   ].join(' ');
   const tables = tablesOf(run, report, stories).filter((table) => table.length > 1);
-  if (format === 'md') return `${[`# ${plain(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
+  if (format === 'md')
+    return `${[`# ${inMarkdown(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
   const head = `<meta charset="utf-8"><title>${asHtml(title)}</title><style>${STYLE}</style>`;
   const body = `<h1>${asHtml(title)}</h1><p>${asHtml(summary)}</p>${picture}${tables.map(htmlOf).join('')}`;
   return `<!doctype html><html lang="${language}">${head}${body}</html>\n`;
@@ -96,18 +98,13 @@ function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly St
 
 /** With columns that line up, so that it reads well in a terminal, too. */
 function markdownOf(table: Table): string {
-  const [titles = [], ...rows] = table.map((row) => row.map(plain));
+  const [titles = [], ...rows] = table.map((row) => row.map(inMarkdown));
   const widths = titles.map((title, column) =>
     Math.min(70, Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0))),
   );
   return [titles, widths.map((width) => '-'.repeat(width)), ...rows]
     .map((row) => `| ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |`)
     .join('\n');
-}
-
-/** A drill may be somebody else's: its texts must be neither markup nor commands to a terminal. */
-function plain(text: string): string {
-  return visibleText(text.replace(/\p{Cc}/gu, ' ')).replace(/[\\|<[`*_]/g, '\\$&');
 }
 
 function asHtml(text: string): string {

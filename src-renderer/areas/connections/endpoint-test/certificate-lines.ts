@@ -1,10 +1,7 @@
 import type { CertificateReport } from '@shared/contract/connections';
+import { daysLeft, RENEW_DAYS } from '@shared/etcd/certificate-days';
 import { t } from '../../../i18n/text';
 import { formatDate } from '../../../words/format';
-
-const DAY_MS = 86_400_000;
-/** Time enough to plan a renewal. */
-const SOON_DAYS = 30;
 
 export interface CertificateLine {
   readonly id: string;
@@ -22,7 +19,7 @@ export function certificateLines(
   const lines = certificates
     .toSorted((some, other) => Date.parse(some.expiresAt) - Date.parse(other.expiresAt))
     .map(({ role, subject, endpoint, expiresAt }): CertificateLine => {
-      const days = Math.floor((Date.parse(expiresAt) - now) / DAY_MS);
+      const days = daysLeft(expiresAt, now);
       const date = formatDate(expiresAt);
       return {
         id: `${role} ${subject} ${expiresAt}`,
@@ -32,7 +29,7 @@ export function certificateLines(
           days < 0
             ? t('connections.test.expired', { date })
             : t('connections.test.validUntil', { date }, days),
-        state: days < 0 ? 'expired' : days < SOON_DAYS ? 'soon' : 'fine',
+        state: days < 0 ? 'expired' : days < RENEW_DAYS ? 'soon' : 'fine',
       };
     });
   return [...new Map(lines.map((line) => [line.id, line])).values()];

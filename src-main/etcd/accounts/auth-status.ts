@@ -1,9 +1,9 @@
-import { isFailure } from '../base/failure';
-import { isAuthOff } from '../etcd/auth/sign-ins';
-import { isRefusal } from '../etcd/calls/grants';
-import { authState } from '../etcd/calls/users';
-import type { EtcdClient } from '../etcd/client/client';
-import { Auth } from '../etcd/gen/auth_pb';
+import { isFailure } from '../../base/failure';
+import { isAuthOff } from '../auth/sign-ins';
+import { isRefusal } from '../calls/grants';
+import { authState } from '../calls/users';
+import type { EtcdClient } from '../client/client';
+import { Auth } from '../gen/auth_pb';
 
 export interface AuthStatus {
   readonly enabled: boolean;

@@ -1,11 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import { type Accounts, MAX_NAMES, type Role, ROOT, type User } from '@shared/contract/access';
-import { Failure, isFailure } from '../base/failure';
-import { isRefusal } from '../etcd/calls/grants';
-import { listRoles, rolePermissions } from '../etcd/calls/roles';
-import { listUsers, userRoles } from '../etcd/calls/users';
-import type { EtcdClient } from '../etcd/client/client';
-import { linkedAbort } from '../etcd/signals';
+import { Failure, isFailure } from '../../base/failure';
+import { isRefusal } from '../calls/grants';
+import { listRoles, rolePermissions } from '../calls/roles';
+import { listUsers, userRoles } from '../calls/users';
+import type { EtcdClient } from '../client/client';
+import { linkedAbort } from '../signals';
 
 export type Listing = Pick<Accounts, 'isComplete' | 'users' | 'roles'>;
 

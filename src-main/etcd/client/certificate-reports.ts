@@ -1,10 +1,10 @@
 import { X509Certificate } from 'node:crypto';
 import { TLSSocket } from 'node:tls';
 import type { CertificateReport, Certificates } from '@shared/contract/connections';
-import { truncated } from '../base/bytes/truncate';
-import { dialTarget } from '../etcd/endpoint';
-import { openSocket, type Reach } from '../etcd/client/socket';
-import { certificatesIn, commonName } from '../etcd/tls/certificates';
+import { truncated } from '../../base/bytes/truncate';
+import { dialTarget } from '../endpoint';
+import { openSocket, type Reach } from './socket';
+import { certificatesIn, commonName } from '../tls/certificates';
 
 /** A file with more CAs than this is a general bundle, whose dates say nothing about one cluster. */
 const MAX_CAS = 5;
@@ -24,6 +24,16 @@ export async function serverCertificate(
   reach: Reach,
   signal: AbortSignal,
 ): Promise<CertificateReport | null> {
+  const shown = await shownCertificate(endpoint, reach, signal);
+  return shown && reportOf('server', endpoint, shown.toString());
+}
+
+/** As `serverCertificate`, but the certificate itself. */
+export async function shownCertificate(
+  endpoint: string,
+  reach: Reach,
+  signal: AbortSignal,
+): Promise<X509Certificate | null> {
   const target = dialTarget(endpoint);
   const socket = target.tls ? await openSocket(target, reach, 'h2').catch(() => null) : null;
   if (!(socket instanceof TLSSocket)) return null;
@@ -35,10 +45,15 @@ export async function serverCertificate(
     socket.once('secureConnect', () => resolve(socket.getPeerX509Certificate()));
   });
   socket.destroy();
-  return shown ? reportOf('server', endpoint, shown.toString()) : null;
+  return shown ?? null;
 }
 
-function reportOf(role: CertificateReport['role'], endpoint: string | null, pem: string): CertificateReport {
+/** What a report says of the first certificate in a PEM text. */
+export function reportOf(
+  role: CertificateReport['role'],
+  endpoint: string | null,
+  pem: string,
+): CertificateReport {
   const expiresAt = new Date(new X509Certificate(pem).validTo).toISOString();
   return { role, endpoint, subject: truncated(commonName(pem) ?? ''), expiresAt };
 }
