@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { readBolt } from './bolt';
+import { readBolt } from '../../etcd/backend/bolt';
 import { databaseOf } from './stored-versions';
 import { idIn } from './wal';
 

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { compareMinors, minorOf } from '@shared/etcd/versions';
-import { boltEntries, boltSize, lastBoltKey, readBolt } from './bolt';
+import { compareMinors } from '@shared/etcd/versions';
+import { boltEntries, boltSize, lastBoltKey, readBolt } from '../../etcd/backend/bolt';
+import { storedMinor } from '../../etcd/backend/stored-minor';
 
 /** The etcd version that wrote a cluster's data, as stored in its data folders. */
 export type StoredVersions =
@@ -38,9 +39,6 @@ export function goesDownTo(minor: string, file: string): boolean {
   }
 }
 
-/** etcd writes a lower version into new data, for its first seconds. */
-const FIRST_MINOR = '3.4';
-
 /** The file of the backend in a data folder. */
 export function databaseOf(dataFolder: string): string {
   return join(dataFolder, 'member', 'snap', 'db');
@@ -49,13 +47,7 @@ export function databaseOf(dataFolder: string): string {
 /** The newest minor version of etcd that a database needs; null when it does not say. Nobody may write to it meanwhile. */
 export function minorIn(file: string): string | null {
   try {
-    const values = [readBolt(file, 'cluster', 'clusterVersion'), readBolt(file, 'meta', 'storageVersion')];
-    const minors = values.flatMap((value) => minorOf(value?.toString() ?? '') ?? []);
-    const names = minors.map(({ major, minor }) => `${major}.${minor}`);
-    const [newest = null] = names
-      .filter((name) => compareMinors(name, FIRST_MINOR) >= 0)
-      .sort((a, b) => compareMinors(b, a));
-    return newest;
+    return storedMinor(file);
   } catch {
     // A damaged file says nothing; etcd says what is wrong with it when it starts.
     return null;

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { freeBytes } from '../../base/files/free-space';
 import { EventLoopYielder } from '../../base/scheduling/slices';
-import { boltEntries, checksumOf } from '../data/bolt';
-import { leaf as leafOf, meta, PAGE, withBucket, withLarge } from '../data/bolt-pages.fixture';
+import { boltEntries, checksumOf } from '../../etcd/backend/bolt';
+import { leaf as leafOf, meta, PAGE, withBucket, withLarge } from '../../etcd/backend/bolt-pages.fixture';
 import { contentsOf, refuseDamaged, refuseWithoutRoom } from './snapshot-contents';
 
 vi.mock('../../base/files/free-space', { spy: true });
-vi.mock('../data/bolt', { spy: true });
+vi.mock('../../etcd/backend/bolt', { spy: true });
 
 let folder: string;
 beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'quorate-test-snapshot-'))));

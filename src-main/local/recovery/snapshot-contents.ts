@@ -3,10 +3,17 @@ import { stat } from 'node:fs/promises';
 import { Failure, isFailure } from '../../base/failure';
 import { fileFailure } from '../../base/files/file-failure';
 import { freeBytes } from '../../base/files/free-space';
-import { openRegular } from '../../base/files/regular-file';
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import { Fields } from '../../etcd/fields';
-import { allBoltEntries, BoltDamaged, boltEntries, boltSize, hasMoreEntries, readBolt } from '../data/bolt';
+import {
+  allBoltEntries,
+  BoltDamaged,
+  boltEntries,
+  boltSize,
+  hasMoreEntries,
+  readBolt,
+} from '../../etcd/backend/bolt';
+import { hasChecksum, matchesChecksum } from '../../etcd/backend/checksum';
 import { hasAuthIn, minorIn } from '../data/stored-versions';
 
 export interface SnapshotContents {
@@ -32,13 +39,6 @@ const REVISION_BYTES = 17;
 const KEPT_WHOLE = 128;
 /** Counting takes up to 200 bytes of memory a key, and a Set cannot hold more than 2^24. */
 const MAX_COUNTED = 1_000_000;
-/** A database has whole pages; `snapshot save` appends its SHA-256 to them. Bytes. */
-const [SECTOR, CHECKSUM] = [512, 32];
-
-/** Whether a file of this many bytes ends with a checksum. A copy of a member's database does not. */
-export function hasChecksum(size: number): boolean {
-  return size % SECTOR === CHECKSUM;
-}
 
 /**
  * Reads what etcd's database holds. Takes as long as reading the file. Nobody may write to the file meanwhile.
@@ -72,28 +72,6 @@ export async function refuseDamaged(file: string, signal?: AbortSignal): Promise
   await orUnusable(file, () => walk(file, signal), signal);
   if (!(await orUnusable(file, () => matchesChecksum(file, signal), signal)))
     throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
-}
-
-async function matchesChecksum(file: string, signal?: AbortSignal): Promise<boolean> {
-  const handle = await openRegular(file, 'read');
-  try {
-    const { size } = await handle.stat();
-    // Any other size means that bytes were cut off or added.
-    if (!hasChecksum(size)) return size % SECTOR === 0;
-    const { buffer } = await handle.read(Buffer.alloc(CHECKSUM), 0, CHECKSUM, size - CHECKSUM);
-    const computed = createHash('sha256');
-    for await (const part of handle.createReadStream({
-      start: 0,
-      end: size - CHECKSUM - 1,
-      autoClose: false,
-    })) {
-      signal?.throwIfAborted();
-      computed.update(part as Buffer);
-    }
-    return computed.digest().equals(buffer);
-  } finally {
-    await handle.close();
-  }
 }
 
 async function walk(file: string, signal?: AbortSignal): Promise<void> {

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { withBucket } from '../data/bolt-pages.fixture';
+import { withBucket } from '../../etcd/backend/bolt-pages.fixture';
 import { databaseOf } from '../data/stored-versions';
 import type { NodeRecord } from '../record/record';
 import { SnapshotTool } from './snapshot-tool';

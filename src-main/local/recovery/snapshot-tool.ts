@@ -7,12 +7,12 @@ import { Failure } from '../../base/failure';
 import { withFileFailures } from '../../base/files/file-failure';
 import { isUntrustedPath } from '../../base/files/owner';
 import { RunError, runProgram } from '../../base/programs/run';
-import { hasMoreEntries, readBolt } from '../data/bolt';
+import { hasMoreEntries, readBolt } from '../../etcd/backend/bolt';
+import { hasChecksum } from '../../etcd/backend/checksum';
 import { databaseOf } from '../data/stored-versions';
 import { SAYS_DISK_FULL } from '../node/trouble';
 import { nodeEnvironment, peerUrl } from '../process/plan';
 import type { ClusterRecord, NodeRecord } from '../record/record';
-import { hasChecksum } from './snapshot-contents';
 
 /** A snapshot can have gigabytes, and the disk may be slow. Milliseconds. */
 const LIMIT_MS = 10 * 60_000;

@@ -1,7 +1,7 @@
 import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { circle, PAGE } from '../../../src-main/local/data/bolt-pages.fixture';
+import { circle, PAGE } from '../../../src-main/etcd/backend/bolt-pages.fixture';
 import type { LocalClusters } from '../../../src-main/local/local-clusters';
 import { SnapshotTool } from '../../../src-main/local/recovery/snapshot-tool';
 import { etcdFolders } from '../../support/etcd/etcd';

@@ -74,3 +74,10 @@ export function withLarge(page: (pages: number) => Buffer): Buffer {
   );
   return all;
 }
+
+/** A file whose later transaction has one value about the cluster, and whose earlier one has nothing. */
+export function database(key = 'clusterVersion', value = '3.6.0'): Buffer {
+  const bucket = Buffer.concat([Buffer.alloc(16), leaf(key, Buffer.from(value))]);
+  const pages = [meta(7n, 3n), meta(8n, 2n), leaf('cluster', bucket), leaf('none', Buffer.alloc(16))];
+  return fileOf(pages);
+}
