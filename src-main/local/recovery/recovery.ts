@@ -27,6 +27,11 @@ const MAX_RAISED = 2n ** 53n;
 /** A file with a higher revision is refused, because a restore could raise it beyond what Quorate accepts. */
 const MAX_RESTORED = 2n ** 61n;
 
+/** Why a snapshot is restored: see `fromSnapshot` and `asClone`. */
+type Purpose =
+  | { readonly kind: 'restore'; readonly fingerprint: string | undefined }
+  | { readonly kind: 'clone'; readonly adjust: (first: LocalNode) => Promise<void> };
+
 /** What a recovery needs from its cluster. */
 export interface RecoveryContext {
   readonly nodes: () => readonly LocalNode[];
@@ -127,7 +132,21 @@ export class Recovery {
    * and SNAPSHOT_CHANGED when the file no longer has the `fingerprint` that `look` gave. Throws CANCELLED when a stop comes before
    * the new data is ready. In all these cases nothing has changed.
    */
-  async fromSnapshot(file: string, fingerprint?: string): Promise<void> {
+  fromSnapshot(file: string, fingerprint?: string): Promise<void> {
+    return this.#fromFile(file, { kind: 'restore', fingerprint });
+  }
+
+  /**
+   * As `fromSnapshot`, for a new cluster. No client has seen its revisions, so they stay as they are, with their history. `adjust`
+   * runs when the first node serves, before the others join.
+   */
+  asClone(file: string, adjust: (first: LocalNode) => Promise<void>): Promise<void> {
+    return this.#fromFile(file, { kind: 'clone', adjust });
+  }
+
+  async #fromFile(file: string, purpose: Purpose): Promise<void> {
+    const fingerprint = purpose.kind === 'restore' ? purpose.fingerprint : undefined;
+    const adjust = purpose.kind === 'clone' ? purpose.adjust : undefined;
     const { during, nodes, note, record, roleOf } = this.#cluster;
     const voters = nodes().filter((node) => roleOf(node) === 'voter');
     // A node that is down may not be able to start.
@@ -141,17 +160,22 @@ export class Recovery {
       const made = await withCopy(seen, own, signal, async () => {
         const tool = await this.#tool(signal);
         const { revision } = await this.#checked(own, signal);
-        return this.#make(own, revision, first, tool);
+        return this.#make(own, purpose.kind === 'clone' ? null : revision, first, tool);
       }).catch((cause: unknown) => {
         throw signal.aborted ? new Failure('CANCELLED', { action: 'restore' }, { cause }) : cause;
       });
       try {
         await this.#cluster.refuseUnstartable(first);
-        await this.#begin(first, signal, async () => {
-          await move(made, first.dataFolder);
-          // The snapshot may have authentication off.
-          if (record().security === 'password') await note({ awaitsAuth: true });
-        });
+        await this.#begin(
+          first,
+          signal,
+          async () => {
+            await move(made, first.dataFolder);
+            // The snapshot may have authentication off.
+            if (record().security === 'password') await note({ awaitsAuth: true });
+          },
+          adjust,
+        );
       } catch (error) {
         // The snapshot was damaged, not the node's old data.
         if (isFailure(error) && error.code === 'RECOVERY_UNDONE') first.forgetTrouble('data-corrupt');
@@ -214,15 +238,16 @@ export class Recovery {
     return SnapshotTool.beside(await this.#cluster.findEtcd(), signal);
   }
 
-  /** Makes the data of a node that begins a new cluster, from a file at `revision`. Returns its folder, which is beside the node's own. */
+  /** Makes the data of a node that begins a new cluster, from a file at `revision`. With null, its revisions are not raised. Returns its folder, which is beside the node's own. */
   async #make(
     file: string,
-    revision: bigint,
+    revision: bigint | null,
     { record, folder, dataFolder }: LocalNode,
     tool: SnapshotTool,
   ): Promise<string> {
     refuseGoneCluster(dirname(folder));
-    const behind = this.#raisedTo > revision ? this.#raisedTo - revision : 0n;
+    const lag = (from: bigint) => (this.#raisedTo > from ? this.#raisedTo - from : 0n);
+    const behind = revision === null ? null : lag(revision);
     const made = unfinishedOf(dataFolder);
     await erase(made);
     try {
@@ -245,6 +270,7 @@ export class Recovery {
     first: LocalNode,
     signal: AbortSignal,
     prepare: (aside: string) => Promise<void>,
+    adjust?: (first: LocalNode) => Promise<void>,
   ): Promise<void> {
     const { forgetAnswers, nodes, note, roleOf, start, stop } = this.#cluster;
     const others = nodes().filter((node) => node !== first);
@@ -260,6 +286,7 @@ export class Recovery {
       forgetAnswers([first]);
       await start(first);
       await served(first);
+      await adjust?.(first);
       // All of it is saved at once: a node that is not to join could begin a cluster of its own.
       first.notes.joinAs(null);
       // It never says so itself if it refuses our user.

@@ -50,7 +50,7 @@ export default {
   SNAPSHOT_UNUSABLE: {
     what: '{path} is not a snapshot of etcd, or it is damaged.',
     because: 'etcd cannot restore {path}: {reason}.',
-    next: 'Unpack the file if it is compressed, or choose another one. The cluster was left as it was.',
+    next: 'Unpack the file if it is compressed, or choose another one. Nothing was changed.',
   },
   SNAPSHOT_OF_OTHER_VERSION: {
     what: '{path} is a snapshot of etcd {written}, and this cluster has etcd {version}. Quorate restores a snapshot only into its own minor version or the next one, as with an update.',
@@ -61,7 +61,7 @@ export default {
     next: 'Free some space, or restore it to a cluster with fewer nodes.',
   },
   SNAPSHOT_CHANGED: {
-    what: '{path} has changed since it was read. Nothing was restored.',
+    what: '{path} has changed since it was read, so it was not used.',
     next: 'Read the file again, and check what it holds now.',
   },
   SNAPSHOT_IN_USE: {
