@@ -16,7 +16,7 @@ import type { LocalClusters } from '../local/local-clusters';
 import type { Implementer } from '../rpc/implementer';
 import type { CallContext } from '../rpc/open-streams';
 import { serveLive } from '../rpc/streams';
-import { Backups, type BackupsNeeds } from './backups';
+import type { Backups } from './backups';
 import { Scheduler } from './scheduler';
 
 interface AreaNeeds {
@@ -27,8 +27,7 @@ interface AreaNeeds {
 }
 
 /** Registers the area of backups and their schedules. */
-export function backupsArea(given: Omit<AreaNeeds, 'backups'> & BackupsNeeds, os: Implementer['backups']) {
-  const needs = { ...given, backups: new Backups(given) };
+export function backupsArea(needs: AreaNeeds, os: Implementer['backups']) {
   const { backups, jobs, connections } = needs;
   const { catalogue } = backups;
   const parts = new DisposableStore();
