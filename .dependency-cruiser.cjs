@@ -140,7 +140,7 @@ module.exports = {
       from: {
         path: '^src-',
         pathNot:
-          '^src-main/etcd/(client/(grpc-connection|grpc-target|grpc-patches)\\.ts|failures(\\.test)?\\.ts)$',
+          '^src-main/etcd/(client/(grpc-connection|grpc-target|grpc-patches)\\.ts|server/grpc-server\\.ts|failures(\\.test)?\\.ts)$',
       },
       to: { path: npm('@grpc/grpc-js'), dependencyTypesNot: ['type-only'] },
     },
