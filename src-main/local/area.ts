@@ -3,6 +3,7 @@ import type { Happening, Moment } from '@shared/contract/moments';
 import { lastCopies } from '@shared/local/losing-data';
 import { Failure } from '../base/failure';
 import type { HostCapabilities, Risk } from '../base/host/capabilities';
+import type { Jobs } from '../jobs/jobs';
 import { forAudience } from '../rpc/audience';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
@@ -12,10 +13,11 @@ interface Needs {
   readonly clusters: LocalClusters;
   readonly timelines: { of(connection: ConnectionRef): { add(moment: Moment): void } };
   readonly host: HostCapabilities;
+  readonly jobs: Jobs;
 }
 
 /** Registers the area of local clusters. */
-export function localArea({ clusters, timelines, host }: Needs, os: Implementer['local']) {
+export function localArea({ clusters, timelines, host, jobs }: Needs, os: Implementer['local']) {
   /** A fault that happens once leaves no state, so the timeline is told. */
   const flag = (cluster: string, node: string, what: Happening) =>
     timelines.of({ kind: 'local', cluster }).add({ at: Date.now() * 1000, node, what, line: null });
@@ -56,6 +58,9 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     setEtcd: os.setEtcd.handler(({ input }) =>
       clusters.setEtcd(input.cluster, input.etcdPath, input.version),
     ),
+    rollEtcd: os.rollEtcd.handler(async ({ input }) => {
+      return { job: (await clusters.rollEtcd(input.cluster, input, { jobs })).id };
+    }),
     setTuning: os.setTuning.handler(({ input }) => clusters.setTuning(input.cluster, input.tuning)),
     lookAtData: os.lookAtData.handler(({ input }) => clusters.lookAtData(input.cluster)),
     startNode: os.startNode.handler(({ input }) => clusters.startNode(input.cluster, input.node)),
@@ -83,6 +88,8 @@ export function localArea({ clusters, timelines, host }: Needs, os: Implementer[
     useCopy: os.useCopy.handler(({ input }) => damage(input, 'useCopy')),
     recoverFrom: os.recoverFrom.handler(({ input }) => clusters.recoverFrom(input.cluster, input.node)),
     databases: os.databases.handler(({ input }) => clusters.databases(input.cluster)),
+    keptFolders: os.keptFolders.handler(({ input }) => clusters.keptFolders(input.cluster)),
+    deleteKept: os.deleteKept.handler(({ input }) => clusters.deleteKept(input.cluster, input.node, input.folder)),
     savedEntries: os.savedEntries.handler(({ input }) => clusters.savedEntries(input.cluster)),
     lookAtSnapshot: os.lookAtSnapshot.handler(({ input, signal }) =>
       clusters.lookAtSnapshot(input.cluster, input.file, signal),

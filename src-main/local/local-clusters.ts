@@ -4,6 +4,7 @@ import type {
   ClustersState,
   ClusterTuning,
   CreateCluster,
+  KeptFolder,
   LinkedFolder,
   NodeDatabase,
   SavedEntry,
@@ -13,6 +14,7 @@ import { Failure } from '../base/failure';
 import { withHome } from '../base/files/typed-path';
 import type { Disposable } from '../base/lifecycle';
 import type { Live } from '../base/live';
+import type { JobHandle } from '../jobs/jobs';
 import type { NodeLog } from '../logs/node-log';
 import type { MemberObserver } from '../members/observer';
 import type { LocalCluster } from './cluster/cluster';
@@ -22,8 +24,10 @@ import type { DataFaults } from './membership/data-faults';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { asChosen } from './cluster/own-etcd';
 import { databasesOf, savedEntriesOf } from './recovery/databases';
+import { keptFoldersOf } from './recovery/kept-data';
 import type { Protection } from './security/protection';
 import type { User } from './security/user-file';
+import { startUpgrade, type UpgradeOptions } from './upgrade/upgrade-job';
 import { Registry, type RegistryOptions } from './registry';
 
 /** The clusters of this app: real etcd processes on this machine, which it starts, watches and ends. */
@@ -163,6 +167,17 @@ export class LocalClusters implements Disposable {
     await cluster.setEtcd(asChosen(etcd, version ?? etcd.version));
   }
 
+  /** As `setEtcd`, for a cluster that goes on serving; see `startUpgrade`. */
+  async rollEtcd(
+    id: string,
+    { etcdPath, version }: { readonly etcdPath: string; readonly version: string },
+    options: UpgradeOptions,
+  ): Promise<JobHandle<'rollEtcd'>> {
+    const etcd = asChosen(await this.#registry.resolve(etcdPath), version);
+    this.#registry.refuseWhenClosing();
+    return startUpgrade(this.#cluster(id), etcd, options);
+  }
+
   /** Replaces the tuning of a stopped cluster. Throws BUSY, CLUSTER_RUNNING, and as `checkTuning`. */
   async setTuning(id: string, tuning: ClusterTuning): Promise<void> {
     await this.#cluster(id).setTuning(tuning);
@@ -265,6 +280,15 @@ export class LocalClusters implements Disposable {
   /** See `databasesOf`. Throws NOT_FOUND. */
   databases(cluster: string): Promise<NodeDatabase[]> {
     return databasesOf(this.#cluster(cluster).nodes);
+  }
+
+  /** See `keptFoldersOf`. Throws NOT_FOUND. */
+  keptFolders(cluster: string): Promise<KeptFolder[]> {
+    return keptFoldersOf(this.#cluster(cluster).nodes);
+  }
+
+  async deleteKept(cluster: string, node: string, folder: string): Promise<void> {
+    await this.#cluster(cluster).deleteKept(node, folder);
   }
 
   /** See `savedEntriesOf`. Throws NOT_FOUND. */

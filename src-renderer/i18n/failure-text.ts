@@ -4,7 +4,7 @@ import type { ConnectionReason, HostAction } from '@shared/contract/base/reasons
 import { mixedEndpoints } from '@shared/contract/members';
 import { failureOf, TransportLost } from '../rpc/failure';
 import { namedOf } from './failure-words';
-import { compareMinors, minorOf } from '@shared/etcd/versions';
+import { canStepBack } from '@shared/etcd/versions';
 import { inTurn } from './list';
 import { type Named, t, type TextKey } from './text';
 
@@ -134,7 +134,8 @@ function nextKey(failure: FailureValue): TextKey {
   if (failure.code === 'NODE_DATA_GONE') return ofLost[failure.data.others];
   if (failure.code === 'TLS_MISMATCH' && failure.data.speaks === 'tls')
     return 'failures.TLS_MISMATCH.nextTls';
-  if (failure.code === 'ETCD_DOWNGRADE' && canStepBack(failure.data))
+  if (failure.code === 'ETCD_CHANGE_HALTED' && failure.data.isBack) return 'failures.ETCD_CHANGE_HALTED.nextBack';
+  if (failure.code === 'ETCD_DOWNGRADE' && canStepBack(failure.data.written, failure.data.version))
     return 'failures.ETCD_DOWNGRADE.nextDown';
   return `failures.${failure.code}.next`;
 }
@@ -157,13 +158,6 @@ function namesNoRevision(failure: FailureValue): boolean {
 
 function isMixed(failure: FailureValue): boolean {
   return failure.code === 'DIFFERENT_CLUSTERS' && mixedEndpoints(failure.data.clusters).length > 0;
-}
-
-/** etcd 3.6 and later can take their data back by one minor version. */
-function canStepBack({ version, written }: { readonly version: string; readonly written: string }): boolean {
-  const [to, from] = [minorOf(version), minorOf(written)];
-  if (!to || !from || compareMinors(written, '3.6') < 0) return false;
-  return to.major === from.major && to.minor === from.minor - 1;
 }
 
 /** What to do about an endpoint that cannot be reached. */

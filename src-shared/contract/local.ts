@@ -62,6 +62,8 @@ export const cluster = v.object({
   dataVersion: v.nullable(v.string()),
   /** What it last ran well with, while another etcd is selected that has not served yet; null when there is no way back. */
   etcdBefore: v.nullable(v.object({ version: v.string(), path: v.string() })),
+  /** An unfinished change to another etcd, and the nodes that have that one. The others have the cluster's own. */
+  rolling: v.optional(v.object({ version: v.string(), path: v.string(), nodes: v.array(v.string()) })),
   /** When the user last changed its etcd. A node that ended earlier did not run the present one. */
   etcdChangedAt: v.optional(at),
   /** Whether a restore or recovery did not finish and was undone, and no node has started since. */
@@ -85,7 +87,7 @@ export const cluster = v.object({
   isFolderGone: v.optional(v.boolean()),
   nodes: v.array(clusterNode),
   /** The action under way on the whole cluster, or null. */
-  busy: v.nullable(v.picklist(['starting', 'stopping', 'deleting'])),
+  busy: v.nullable(v.picklist(['starting', 'stopping', 'deleting', 'upgrading'])),
   /** How the links between its nodes are disturbed, the oldest first. */
   faults: v.array(lastingFault),
   /** When it was last started from rest. Elections before that belong to an earlier run. */
@@ -194,6 +196,18 @@ const nodeDatabase = v.object({
 });
 export type NodeDatabase = v.InferOutput<typeof nodeDatabase>;
 
+/** The former data of a node, which a restore or a recovery has kept. */
+const keptFolder = v.object({
+  node: v.string(),
+  /** Its name: `data-TIME`, or `data-TIME-undone` for the new data of a restore that was taken back. */
+  folder: v.string(),
+  path: v.string(),
+  /** Bytes. */
+  size: v.number(),
+  keptAt: at,
+});
+export type KeptFolder = v.InferOutput<typeof keptFolder>;
+
 /** How far a node has come, by its data on disk. */
 const savedEntry = v.object({
   node: v.string(),
@@ -212,6 +226,7 @@ const ofCluster = v.object({ cluster: v.string() });
 const firstPort = v.pipe(v.number(), v.integer(), v.minValue(1024), v.maxValue(65_534));
 const ofNode = v.object({ cluster: v.string(), node: v.string() });
 const ofSnapshot = v.object({ cluster: v.string(), file: v.pipe(v.string(), v.minLength(1)) });
+const ofEtcd = v.object({ cluster: v.string(), etcdPath: v.string(), version: v.string() });
 const done = v.void();
 
 export const local = {
@@ -261,9 +276,14 @@ export const local = {
    * Extra flags that its version does not know are renamed or removed. `version` is the one that the user saw at that path;
    * ETCD_REPLACED when another minor version is there now.
    */
-  setEtcd: procedure
-    .input(v.object({ cluster: v.string(), etcdPath: v.string(), version: v.string() }))
-    .output(done),
+  setEtcd: procedure.input(ofEtcd).output(done),
+  /**
+   * Starts a job that takes a running cluster to another etcd, one node at a time, after a backup if `backUp` is set. With either
+   * etcd of an unfinished change, it finishes that or goes back. Refused as `rollingRefusal` says, and without a user.
+   */
+  rollEtcd: procedure
+    .input(v.object({ ...ofEtcd.entries, backUp: v.boolean() }))
+    .output(v.object({ job: v.string() })),
   /** Replaces the tuning of a stopped cluster, for its next start. Checks it as `create` does. BUSY, CLUSTER_RUNNING. */
   setTuning: procedure.input(v.object({ cluster: v.string(), tuning: clusterTuning })).output(done),
   /** Reads a stopped cluster's `dataVersion` again, because the user may have replaced its data with a backup. */
@@ -323,6 +343,10 @@ export const local = {
   recoverFrom: procedure.input(ofNode).output(done),
   /** The databases of stopped nodes, then the ones that restores have kept, newest first. */
   databases: procedure.input(ofCluster).output(v.array(nodeDatabase)),
+  /** The folders that restores and recoveries have kept, the newest first. */
+  keptFolders: procedure.input(ofCluster).output(v.array(keptFolder)),
+  /** Deletes one of them for good. BUSY during a restore or recovery, and KEPT_DATA_NEEDED until an interrupted one is undone. */
+  deleteKept: procedure.input(v.object({ ...ofNode.entries, folder: v.string() })).output(done),
   /** Lists the nodes whose database can be read, running or not. Asks no member, so it needs neither a quorum nor a user. */
   savedEntries: procedure.input(ofCluster).output(v.array(savedEntry)),
   /** Reads a snapshot file, or the database `member/snap/db` of a data folder that no etcd has open. */

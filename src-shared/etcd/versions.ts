@@ -34,6 +34,18 @@ export function compareMinors(a: string, b: string): number {
   return left.major - right.major || left.minor - right.minor;
 }
 
+/** `3.6` for `3.6.14`. */
+export function minorName(version: string): string {
+  return MINOR.exec(version)?.[0] ?? version;
+}
+
+/** etcd 3.6 and later can take their data back by one minor version. */
+export function canStepBack(written: string, version: string): boolean {
+  const [to, from] = [minorOf(version), minorOf(written)];
+  if (!to || !from || compareMinors(written, '3.6') < 0) return false;
+  return to.major === from.major && to.minor === from.minor - 1;
+}
+
 /** How data of one version gets to another. */
 export type Update =
   /** `version` may have the data. */

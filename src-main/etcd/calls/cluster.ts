@@ -91,6 +91,18 @@ export async function moveLeader(channel: EtcdChannel, targetID: bigint): Promis
   await channel.unary(Maintenance.method.moveLeader, { targetID }, changes);
 }
 
+/** Fails with ETCD_ERROR unless the cluster can go down to that minor version, such as `3.5`. Changes nothing. */
+export async function validateDowngrade(channel: EtcdChannel, version: string): Promise<void> {
+  const action = DowngradeRequest_DowngradeAction.VALIDATE;
+  await channel.unary(Maintenance.method.downgrade, { action, version }, changes);
+}
+
+/** Makes the members take their data down to that minor version. Through Raft. Of use since etcd 3.6. */
+export async function enableDowngrade(channel: EtcdChannel, version: string): Promise<void> {
+  const action = DowngradeRequest_DowngradeAction.ENABLE;
+  await channel.unary(Maintenance.method.downgrade, { action, version }, changes);
+}
+
 /** Ends a downgrade. Through Raft. Throws ETCD_ERROR on 3.5 when none is enabled. Since etcd 3.5. */
 export async function cancelDowngrade(channel: EtcdChannel): Promise<void> {
   await channel.unary(

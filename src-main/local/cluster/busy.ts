@@ -5,8 +5,9 @@ import { pause } from '../../base/live';
 
 type ClusterAction = NonNullable<Cluster['busy']>;
 /** What can be done to one node. */
-export type NodeBusy = Exclude<BusyAction, 'deleting' | 'download' | 'package'>;
+export type NodeBusy = Exclude<BusyAction, 'deleting' | 'upgrading' | 'download' | 'package'>;
 
+const CLUSTER_ACTIONS: readonly ClusterAction[] = ['starting', 'stopping', 'deleting', 'upgrading'];
 const LOOK_AGAIN_MS = 10;
 
 /**
@@ -56,7 +57,7 @@ export class Busy {
 
   /** Runs `work` while keeping other actions off that node and off the whole cluster. */
   async onNode(name: string, action: NodeBusy, work: () => Promise<void>): Promise<void> {
-    this.refuseDuring('starting', 'stopping', 'deleting');
+    this.refuseDuring(...CLUSTER_ACTIONS);
     const other = this.#nodes.get(name);
     if (other !== undefined) throw new Failure('BUSY', { name, action: other });
     this.#nodes.set(name, action);
@@ -93,7 +94,7 @@ export class Busy {
 
   /** Throws BUSY while any action is under way on the cluster or a node. */
   refuseAny(): void {
-    this.refuseDuring('starting', 'stopping', 'deleting');
+    this.refuseDuring(...CLUSTER_ACTIONS);
     for (const [name, other] of this.#nodes) throw new Failure('BUSY', { name, action: other });
   }
 

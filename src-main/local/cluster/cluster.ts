@@ -24,8 +24,10 @@ import type { ProcessEntry } from '../process/process-entry';
 import { startAll } from '../membership/join-in-turn';
 import { Membership } from '../membership/membership';
 import { noteListed, noteListedOnDisk } from '../membership/removed';
+import { eraseKept } from '../recovery/kept-data';
 import { Recovery } from '../recovery/recovery';
 import type { ClusterRecord, NodeRecord } from '../record/record';
+import { recordFor } from '../record/node-etcd';
 import { portsOf } from '../record/ports-of';
 import { Saver } from '../record/saver';
 import { learnersHad, maxLearners, refuseFewerLearners } from '../record/learners';
@@ -35,6 +37,9 @@ import { joinedCluster } from './lost-data';
 import { Runner } from './runner';
 import { stateOf } from './state';
 import type { ClusterContext } from './context';
+
+/** The parts of a cluster that only a rolling change of its etcd gets from outside. */
+export type UpgradeParts = { runner: Runner; etcd: ChosenEtcd; did: ClusterContext['did'] };
 
 /** A local cluster: its nodes, what is observed of them, and the actions on one node or all. */
 export class LocalCluster implements Disposable {
@@ -211,7 +216,7 @@ export class LocalCluster implements Disposable {
    * app was not there.
    */
   adopt(processes: readonly ProcessEntry[]): void {
-    const living = livingNodes(this.nodes, processes, { etcd: this.#record.etcd, table: this.#around.table });
+    const living = livingNodes(this.nodes, processes, { cluster: this.#record, table: this.#around.table });
     const wasStopping = living.length > 0 && living.every(({ node }) => node.isStopping);
     this.watch.beginBefore(living);
     for (const { node, entry, identity } of living) {
@@ -311,6 +316,17 @@ export class LocalCluster implements Disposable {
     for (const node of this.nodes) node.forgetTrouble(...MENDED_BY_ETCD);
   }
 
+  /** Runs a rolling change while keeping other actions away. The signal aborts when the user stops the cluster. Throws BUSY. */
+  whileUpgrading(work: (parts: UpgradeParts, signal: AbortSignal) => Promise<void>): Promise<void> {
+    const parts = { runner: this.#runner, etcd: this.#etcd, did: this.#around.did };
+    return this.#busy.onCluster('upgrading', (signal) => work(parts, signal));
+  }
+
+  /** Throws BUSY during a restore or recovery, and as `eraseKept`. */
+  async deleteKept(name: string, folder: string): Promise<void> {
+    await this.#onNode(name, 'copying', (node) => eraseKept(this.#record, node, folder));
+  }
+
   /** Replaces the tuning; takes effect at the next start. Throws BUSY, CLUSTER_RUNNING, LEARNER_LIMIT_TOO_LOW, and as `checkTuning`. */
   async setTuning(tuning: ClusterRecord['tuning']): Promise<void> {
     this.#busy.refuseAny();
@@ -360,7 +376,7 @@ export class LocalCluster implements Disposable {
     await this.#onNode(name, 'restarting', async (node) => {
       // A node that cannot start again must not end: it may still hold the last copy of its data.
       await joinedCluster(node, this.nodes);
-      if (node.lives) await this.#etcd.usable();
+      if (node.lives) await this.#etcd.usable(recordFor(this.#record, name).etcd);
       await node.notes.whileRestarting(async () => {
         if (node.lives) await this.#runner.stopOne(node);
         await this.#runner.start([node]);

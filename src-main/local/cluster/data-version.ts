@@ -3,6 +3,7 @@ import { withoutRemoved } from '@shared/contract/nodes';
 import type { MemberStatus } from '@shared/contract/members';
 import { flagsFor } from '@shared/etcd/flags';
 import { compareMinors, minorOf, updateOf } from '@shared/etcd/versions';
+import { dataRefusal } from '@shared/local/etcd-change';
 import { Failure } from '../../base/failure';
 import type { StoredVersions } from '../data/stored-versions';
 import type { ClusterRecord } from '../record/record';
@@ -68,12 +69,8 @@ export function servedVersion(
 
 /** Throws ETCD_DOWNGRADE or ETCD_STEPWISE when an etcd `version` must not have data that `written` wrote. */
 export function refuseFor(written: string | null, version: string): void {
-  const update = updateOf(written, version);
-  if (written === null) return;
-  if (update.kind === 'older') throw new Failure('ETCD_DOWNGRADE', { version, written });
-  if (update.kind === 'stepwise') {
-    throw new Failure('ETCD_STEPWISE', { version, written, first: [...update.first] });
-  }
+  const refusal = dataRefusal(written, version);
+  if (refusal) throw new Failure(refusal.code, refusal.data);
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { LocalNode } from '../node/node';
 import { isNodeProcess, type NodeIdentity, otherProgram, type ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';
+import { recordFor } from '../record/node-etcd';
 import type { ClusterRecord } from '../record/record';
 
 interface LivingNode {
@@ -16,15 +17,15 @@ interface LivingNode {
 export function livingNodes(
   nodes: readonly LocalNode[],
   processes: readonly ProcessEntry[],
-  { etcd, table }: { readonly etcd: ClusterRecord['etcd']; readonly table: ProcessTable },
+  { cluster, table }: { readonly cluster: ClusterRecord; readonly table: ProcessTable },
 ): readonly LivingNode[] {
-  const { path, executable } = etcd;
   // The record may lack a node's program: the system updated etcd while it ran, or the app was killed right after its start.
   const isEtcd = (program: string | null) =>
     program === null ||
     /[\\/]etcd(\.exe)?$/.test(program) ||
     nodes.some(({ record }) => record.runs === program);
   return nodes.flatMap((node) => {
+    const { path, executable } = recordFor(cluster, node.name).etcd;
     const recorded = { name: node.name, dataFolder: node.dataFolder, path, executable, runs: null };
     for (const entry of processes) {
       const identity = { ...recorded, runs: otherProgram(entry, recorded) };

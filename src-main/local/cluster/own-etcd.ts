@@ -28,8 +28,8 @@ export function asChosen(etcd: ClusterRecord['etcd'], chosen: string): ClusterRe
 /** The names of the clusters that use an etcd, or can still go back to it, by its path. */
 export function etcdUsers(clusters: readonly Cluster[]): ReadonlyMap<string, readonly string[]> {
   const users = new Map<string, string[]>();
-  for (const { name, etcdPath, etcdBefore } of clusters)
-    for (const path of new Set([etcdPath, etcdBefore?.path ?? etcdPath]))
+  for (const { name, etcdPath, etcdBefore, rolling } of clusters)
+    for (const path of new Set([etcdPath, etcdBefore?.path ?? etcdPath, rolling?.path ?? etcdPath]))
       users.set(path, [...(users.get(path) ?? []), name]);
   return users;
 }
@@ -43,10 +43,11 @@ export async function withLocatedEtcd(
     const path = await locate(etcd.path);
     return path === etcd.path ? etcd : { ...etcd, path, executable: await realpath(path).catch(() => path) };
   }
-  const { etcd, before } = record;
+  const { etcd, before, rolling } = record;
   return {
     ...record,
     etcd: await located(etcd),
     before: before && { ...before, etcd: await located(before.etcd) },
+    rolling: rolling && { ...rolling, etcd: await located(rolling.etcd) },
   };
 }

@@ -1,4 +1,4 @@
-import { type Failure, isFailure } from '../../base/failure';
+import { Failure, isFailure } from '../../base/failure';
 import { pause, waitAtMost } from '../../base/live';
 import type { ClusterLinks } from '../links/cluster-links';
 import type { Membership } from '../membership/membership';
@@ -46,22 +46,31 @@ export class Runner {
   async start(nodes: readonly LocalNode[]): Promise<void> {
     const idle = nodes.filter((node) => !node.lives);
     if (idle.length === 0) return;
-    try {
-      await this.#cluster.etcd.check();
-    } catch (error) {
-      if (isFailure(error)) for (const node of idle) node.fail(error);
-      throw error;
+    const { etcd } = this.#cluster;
+    const [usable, failures]: [LocalNode[], Failure[]] = [[], []];
+    for (const [own, group] of etcd.of(idle)) {
+      try {
+        await etcd.check(own);
+        usable.push(...group);
+      } catch (error) {
+        if (!isFailure(error)) throw error;
+        for (const node of group) node.fail(error);
+        failures.push(error);
+      }
     }
-    const [failure] = await this.launch(idle, this.#around.inUse());
-    if (failure) throw failure;
+    if (usable.length > 0) failures.push(...(await this.launch(usable, this.#around.inUse())));
+    if (failures[0]) throw failures[0];
   }
 
   /**
-   * Checks that the nodes could start again after a stop, beginning with `first`. Throws ETCD_GONE, ETCD_UNUSABLE,
+   * Checks that the nodes could start again after a stop, beginning with `first`. Throws ETCD_CHANGE_UNFINISHED, ETCD_GONE, ETCD_UNUSABLE,
    * FLAG_REFUSED, LEARNER_LIMIT_TOO_LOW, NODE_DATA_IN_USE, and NODE_PORT_TAKEN, which `first` then shows.
    */
   async refuseUnstartable(first: LocalNode): Promise<void> {
     const { etcd, links, nodes, record, saver } = this.#cluster;
+    const { name, rolling, etcd: own } = record();
+    // The first node would take the new cluster to its own version, and shut the others out.
+    if (rolling) throw new Failure('ETCD_CHANGE_UNFINISHED', { name, from: own.version, to: rolling.etcd.version });
     if (nodes.length > 1) refuseWithoutLearners(record());
     refuseOwnFlags(record().tuning);
     await etcd.find();

@@ -10,6 +10,7 @@ import { socketIn } from '../process/listening';
 import { CERTIFICATE_FOLDER } from '../process/peer-tls';
 import { hasPeerTls, type Listening, type NodeStart, nodeArguments, nodeEnvironment } from '../process/plan';
 import type { ProcessTable } from '../process/process-table';
+import { recordFor } from '../record/node-etcd';
 import type { ClusterRecord } from '../record/record';
 import { databaseOf, minorIn } from '../data/stored-versions';
 import { eraseBlankLog, missingData } from '../data/missing-data';
@@ -99,7 +100,7 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
   const record = options.record();
   // Each call starts its process before it returns its promise; nothing is awaited in between.
   const launched = ready.map(({ node, log, listening, joins }) =>
-    node.launch(launchOf(record, node, { listening, joins, alone: options.alone ?? false }), log),
+    node.launch(launchOf(recordFor(record, node.name), node, { listening, joins, alone: options.alone ?? false }), log),
   );
   const ends = await Promise.allSettled(launched);
   for (const [index, end] of ends.entries()) {

@@ -12,7 +12,7 @@ interface Known extends Pick<
 
 /** A cluster as the windows see it. */
 export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cluster {
-  const { id, name, createdAt, etcd, tuning, keepRunning, before, drill } = record;
+  const { id, name, createdAt, etcd, tuning, keepRunning, before, drill, rolling } = record;
   // An etcd that was replaced at its path is no longer there to go back to.
   const canGoBack =
     before && before.etcd.path !== etcd.path && updateOf(written, before.etcd.version).kind !== 'older';
@@ -25,6 +25,7 @@ export function stateOf(record: ClusterRecord, { written, ...known }: Known): Cl
     dataVersion: written,
     etcdChangedAt: record.etcdChangedAt,
     etcdBefore: canGoBack ? { version: before.etcd.version, path: before.etcd.path } : null,
+    rolling: rolling && { version: rolling.etcd.version, path: rolling.etcd.path, nodes: rolling.nodes },
     tuning,
     keepRunning,
     isShared: record.isShared ?? false,

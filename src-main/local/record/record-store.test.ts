@@ -67,7 +67,7 @@ describe('a record', () => {
     expect(read.kind === 'read' && JSON.parse(recordFormat.text(read.content))).toEqual({
       ...before,
       security: 'none',
-      version: 3,
+      version: 4,
     });
   });
 

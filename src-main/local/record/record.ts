@@ -178,19 +178,27 @@ const recordV2 = v.object({
   faults: v.optional(v.array(lastingFault)),
 });
 
-const clusterRecord = v.object({
+const recordV3 = v.object({
   ...recordV2.entries,
   security: clusterSecurity,
   /** Set until authentication is on, in a cluster with a password that is new or was restored. */
   awaitsAuth: v.optional(v.literal(true)),
+});
+
+const clusterRecord = v.object({
+  ...recordV3.entries,
+  /** An unfinished change to another etcd, and the nodes that have that one. It becomes `etcd` once all nodes serve with it. */
+  rolling: v.optional(v.object({ etcd: selectedEtcd, nodes: v.array(v.string()) })),
 });
 /** The saved state of a cluster: `cluster.json` in its folder. */
 export type ClusterRecord = v.InferOutput<typeof clusterRecord>;
 
 /**
  * `cluster.json`. To change it, see `FileFormat`. Format 1 also noted where each node listened, which is now read from its
- * process. Its clusters are not shared and have no faults. Those of format 2 have no security.
+ * process. Its clusters are not shared and have no faults. Those of format 2 have no security. In format 3, all nodes
+ * have the same etcd.
  */
 export const recordFormat = FileFormat.first(recordV1)
   .next(recordV2, (old) => old)
-  .next(clusterRecord, (old) => ({ ...old, security: 'none' as const }));
+  .next(recordV3, (old) => ({ ...old, security: 'none' as const }))
+  .next(clusterRecord, (old) => old);

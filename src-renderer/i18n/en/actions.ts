@@ -68,6 +68,7 @@ export default {
     starting: 'starting',
     stopping: 'stopping',
     deleting: 'deleting',
+    upgrading: 'changing its etcd',
     killing: 'killing',
     pausing: 'pausing',
     resuming: 'resuming',

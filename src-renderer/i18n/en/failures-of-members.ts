@@ -179,7 +179,7 @@ export default {
   },
   DOWNGRADE_ENABLED: {
     what: 'The cluster is being downgraded to etcd {target}, so no node with its present etcd can join.',
-    next: 'Finish the downgrade with “Change etcd…”, or run “etcdctl downgrade cancel” in its terminal. Then try again.',
+    next: 'Finish the downgrade with “Upgrade etcd…”, or run “etcdctl downgrade cancel” in its terminal. Then try again.',
   },
   TOO_MANY_LEARNERS: {
     what: 'The cluster has as many learners as etcd allows: one, unless --max-learners says otherwise.',
@@ -240,6 +240,31 @@ export default {
   ETCD_UPDATE_TOO_EARLY: {
     what: 'At least one node has not saved any write yet. A bug in etcd would then make the cluster lose members after the update.',
     next: 'Run all nodes together with etcd {written}, write any key, and stop the cluster. Then change to {version}.',
+  },
+  ETCD_NO_DOWNGRADE: {
+    what: 'etcd has no downgrade from {from} to {to}.',
+    next: 'It goes down one minor version at a time, and only as far as 3.5. To go further, export the keys and import them into a new cluster.',
+  },
+  ETCD_CHANGE_UNFINISHED: {
+    what: 'The change of {name} from etcd {from} to {to} has not finished.',
+    next: 'Finish it or go back first. If neither works, stop the cluster and choose one etcd for all nodes with “Upgrade etcd…”.',
+  },
+  ETCD_CHANGE_NEEDS_NODE: {
+    what: '{node} does not serve, or is still joining. The cluster could lose its quorum if another node restarted.',
+    next: 'Start, resume or replace {node}. Or stop the cluster, and change the etcd of all nodes at once.',
+  },
+  ETCD_CHANGE_HALTED: {
+    what: '{node} did not come up with etcd {version}, so no further node was changed.',
+    next: 'It does not serve with etcd {before} either. Its log says why.',
+    nextBack: 'It serves with etcd {before} again. Its log says what went wrong.',
+  },
+  DOWNGRADE_STALLED: {
+    what: 'The downgrade is enabled, but not all nodes have converted their data for etcd {version}. No node was restarted.',
+    next: 'Their logs say why. Try to finish again, or go back.',
+  },
+  KEPT_DATA_NEEDED: {
+    what: 'A restore or recovery of {name} has not finished, and may still need this data.',
+    next: 'Start the cluster, then try again.',
   },
   ETCD_UPDATE_UNFINISHED: {
     what: 'The update to etcd {written} has not finished: at least one node still has data from etcd {older}.',

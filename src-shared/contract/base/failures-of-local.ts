@@ -107,6 +107,24 @@ export const localFailures = {
   ETCD_UPDATE_UNFINISHED: v.object({ version: v.string(), written: v.string(), older: v.string() }),
   /** A node of etcd 3.4 has saved no write yet, so a newer etcd would mark the other members as removed. */
   ETCD_UPDATE_TOO_EARLY: v.object({ version: v.string(), written: v.string() }),
+  /** etcd has no downgrade from the version `from` to `to`. */
+  ETCD_NO_DOWNGRADE: v.object({ from: v.string(), to: v.string() }),
+  /** A rolling change of the cluster's etcd has neither finished nor been taken back. */
+  ETCD_CHANGE_UNFINISHED: v.object({ name: v.string(), from: v.string(), to: v.string() }),
+  /** The node does not serve, so a rolling change restarts no other. */
+  ETCD_CHANGE_NEEDS_NODE: v.object({ node: v.string() }),
+  /** The node did not come up with etcd `version`. `isBack`: it serves with `before` again. `detail` is etcd's own text, or ''. */
+  ETCD_CHANGE_HALTED: v.object({
+    node: v.string(),
+    version: v.string(),
+    before: v.string(),
+    isBack: v.boolean(),
+    detail: v.string(),
+  }),
+  /** A downgrade to `version` is enabled, but not all members have converted their data. */
+  DOWNGRADE_STALLED: v.object({ version: v.string() }),
+  /** A restore or recovery of that cluster has not finished, and may still put the kept data back. */
+  KEPT_DATA_NEEDED: v.object({ name: v.string() }),
   /** The copy of a node's data was written by the minor version `written`; the cluster's etcd `version` cannot start with it. */
   COPY_OTHER_VERSION: v.object({ node: v.string(), version: v.string(), written: v.string() }),
   /** An earlier release started that node, so no links can be disturbed until it restarts. */

@@ -238,6 +238,7 @@ export const busyActions = v.picklist([
   'starting',
   'stopping',
   'deleting',
+  'upgrading',
   'killing',
   'pausing',
   'resuming',
