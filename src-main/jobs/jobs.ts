@@ -212,6 +212,7 @@ const LEAVES_CHANGES: Readonly<Partial<Record<JobKind, true>>> = {
   applyChange: true,
   removePrefix: true,
   revokeLeases: true,
+  rollEtcd: true,
 };
 
 /** Whether it is in the middle of changes that the user expects to be finished. */

@@ -8,16 +8,18 @@ import { forAudience } from '../rpc/audience';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import type { LocalClusters } from './local-clusters';
+import { backUpFirst, type ListedBackups } from './upgrade/backup-first';
 
 interface Needs {
   readonly clusters: LocalClusters;
   readonly timelines: { of(connection: ConnectionRef): { add(moment: Moment): void } };
   readonly host: HostCapabilities;
   readonly jobs: Jobs;
+  readonly backups: ListedBackups;
 }
 
 /** Registers the area of local clusters. */
-export function localArea({ clusters, timelines, host, jobs }: Needs, os: Implementer['local']) {
+export function localArea({ clusters, timelines, host, jobs, backups }: Needs, os: Implementer['local']) {
   /** A fault that happens once leaves no state, so the timeline is told. */
   const flag = (cluster: string, node: string, what: Happening) =>
     timelines.of({ kind: 'local', cluster }).add({ at: Date.now() * 1000, node, what, line: null });
@@ -59,7 +61,11 @@ export function localArea({ clusters, timelines, host, jobs }: Needs, os: Implem
       clusters.setEtcd(input.cluster, input.etcdPath, input.version),
     ),
     rollEtcd: os.rollEtcd.handler(async ({ input }) => {
-      return { job: (await clusters.rollEtcd(input.cluster, input, { jobs })).id };
+      const { cluster } = input;
+      const backUp = (signal: AbortSignal) =>
+        backUpFirst({ kind: 'local', cluster }, { backups, jobs }, signal);
+      const job = await clusters.rollEtcd(cluster, input, { jobs, ...(input.backUp && { backUp }) });
+      return { job: job.id };
     }),
     setTuning: os.setTuning.handler(({ input }) => clusters.setTuning(input.cluster, input.tuning)),
     lookAtData: os.lookAtData.handler(({ input }) => clusters.lookAtData(input.cluster)),
@@ -89,7 +95,9 @@ export function localArea({ clusters, timelines, host, jobs }: Needs, os: Implem
     recoverFrom: os.recoverFrom.handler(({ input }) => clusters.recoverFrom(input.cluster, input.node)),
     databases: os.databases.handler(({ input }) => clusters.databases(input.cluster)),
     keptFolders: os.keptFolders.handler(({ input }) => clusters.keptFolders(input.cluster)),
-    deleteKept: os.deleteKept.handler(({ input }) => clusters.deleteKept(input.cluster, input.node, input.folder)),
+    deleteKept: os.deleteKept.handler(({ input }) =>
+      clusters.deleteKept(input.cluster, input.node, input.folder),
+    ),
     savedEntries: os.savedEntries.handler(({ input }) => clusters.savedEntries(input.cluster)),
     lookAtSnapshot: os.lookAtSnapshot.handler(({ input, signal }) =>
       clusters.lookAtSnapshot(input.cluster, input.file, signal),

@@ -23,6 +23,7 @@ import { linkedFolders } from './data/linked-folders';
 import type { DataFaults } from './membership/data-faults';
 import { checkTuning, refuseSharedPort } from './record/tuning';
 import { asChosen } from './cluster/own-etcd';
+import { cloneCluster, type CloneOrder } from './recovery/clone';
 import { databasesOf, savedEntriesOf } from './recovery/databases';
 import { keptFoldersOf } from './recovery/kept-data';
 import type { Protection } from './security/protection';
@@ -145,6 +146,11 @@ export class LocalClusters implements Disposable {
     const { etcd, tuning, nodes, security } = this.#cluster(id).record;
     refuseSharedPort(tuning);
     return this.create({ name, size: nodes.length, etcdPath: etcd.path, tuning, firstPort: null, security });
+  }
+
+  /** See `cloneCluster`. */
+  clone(order: CloneOrder): Promise<string> {
+    return cloneCluster(order, this.#registry);
   }
 
   async setKeepRunning(cluster: string, keepRunning: boolean): Promise<void> {

@@ -134,7 +134,8 @@ function nextKey(failure: FailureValue): TextKey {
   if (failure.code === 'NODE_DATA_GONE') return ofLost[failure.data.others];
   if (failure.code === 'TLS_MISMATCH' && failure.data.speaks === 'tls')
     return 'failures.TLS_MISMATCH.nextTls';
-  if (failure.code === 'ETCD_CHANGE_HALTED' && failure.data.isBack) return 'failures.ETCD_CHANGE_HALTED.nextBack';
+  if (failure.code === 'ETCD_CHANGE_HALTED' && failure.data.isBack)
+    return 'failures.ETCD_CHANGE_HALTED.nextBack';
   if (failure.code === 'ETCD_DOWNGRADE' && canStepBack(failure.data.written, failure.data.version))
     return 'failures.ETCD_DOWNGRADE.nextDown';
   return `failures.${failure.code}.next`;

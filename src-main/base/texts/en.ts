@@ -18,6 +18,7 @@ const actions: Readonly<Record<FileAction, string>> = {
   'write-bookmarks': 'write the bookmarks in',
   'write-jobs': 'write the jobs in',
   'write-schemas': 'write the schemas in',
+  'write-backups': 'write the list of backups in',
   'write-settings': 'write the settings in',
   'install-package': 'install a package by',
 };

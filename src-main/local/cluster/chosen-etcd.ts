@@ -46,11 +46,17 @@ export class ChosenEtcd {
   }
 
   /** The fields of the record that select another etcd. Throws CLUSTER_RUNNING, and as `usable` for the data. */
-  changeTo(etcd: ClusterRecord['etcd']): ReturnType<typeof withEtcd> & Pick<ClusterRecord, 'etcdChangedAt' | 'rolling'> {
+  changeTo(
+    etcd: ClusterRecord['etcd'],
+  ): ReturnType<typeof withEtcd> & Pick<ClusterRecord, 'etcdChangedAt' | 'rolling'> {
     const { nodes, record } = this.#cluster;
     if (nodes.some(({ lives }) => lives)) throw new Failure('CLUSTER_RUNNING', { name: record().name });
     this.#refuse(etcd.version);
-    return { ...withEtcd(record(), etcd, this.#written), etcdChangedAt: new Date().toISOString(), rolling: undefined };
+    return {
+      ...withEtcd(record(), etcd, this.#written),
+      etcdChangedAt: new Date().toISOString(),
+      rolling: undefined,
+    };
   }
 
   /** These nodes by the etcd that they have. */
@@ -69,7 +75,9 @@ export class ChosenEtcd {
     const { rolling } = this.#cluster.record();
     if (!rolling) return;
     const others = rolling.nodes.filter((name) => name !== node);
-    this.#cluster.note({ rolling: { ...rolling, nodes: isSameEtcd(etcd, rolling.etcd) ? [...others, node] : others } });
+    this.#cluster.note({
+      rolling: { ...rolling, nodes: isSameEtcd(etcd, rolling.etcd) ? [...others, node] : others },
+    });
   }
 
   /** The etcd that is at the selected path now. Throws as `ownEtcd` and `asChosen`. */
@@ -96,7 +104,9 @@ export class ChosenEtcd {
     const written = minorIn(databaseOf(folder));
     // The copy of a single node replaces all data, so the present data does not count.
     const isAllData = written !== null && this.#cluster.nodes.length === 1;
-    const { version } = await (isAllData ? this.find() : this.usable(recordFor(this.#cluster.record(), node).etcd));
+    const { version } = await (isAllData
+      ? this.find()
+      : this.usable(recordFor(this.#cluster.record(), node).etcd));
     const { kind } = updateOf(written, version);
     if (written !== null && (kind === 'older' || kind === 'stepwise'))
       throw new Failure('COPY_OTHER_VERSION', { node, version, written });

@@ -70,7 +70,8 @@ export class Runner {
     const { etcd, links, nodes, record, saver } = this.#cluster;
     const { name, rolling, etcd: own } = record();
     // The first node would take the new cluster to its own version, and shut the others out.
-    if (rolling) throw new Failure('ETCD_CHANGE_UNFINISHED', { name, from: own.version, to: rolling.etcd.version });
+    if (rolling)
+      throw new Failure('ETCD_CHANGE_UNFINISHED', { name, from: own.version, to: rolling.etcd.version });
     if (nodes.length > 1) refuseWithoutLearners(record());
     refuseOwnFlags(record().tuning);
     await etcd.find();

@@ -100,7 +100,10 @@ export async function startNodes(nodes: readonly LocalNode[], options: StartOpti
   const record = options.record();
   // Each call starts its process before it returns its promise; nothing is awaited in between.
   const launched = ready.map(({ node, log, listening, joins }) =>
-    node.launch(launchOf(recordFor(record, node.name), node, { listening, joins, alone: options.alone ?? false }), log),
+    node.launch(
+      launchOf(recordFor(record, node.name), node, { listening, joins, alone: options.alone ?? false }),
+      log,
+    ),
   );
   const ends = await Promise.allSettled(launched);
   for (const [index, end] of ends.entries()) {

@@ -61,12 +61,15 @@ export class RollingChange {
     const direction = compareMinors(target.version, own.version);
     if (!rolling?.nodes.length) await this.#begin(target);
     await this.#moveAll(target);
+    // `ChosenEtcd` has made it the cluster's own etcd. The job is done only once that is saved.
     await this.#cluster.change({});
     if (direction > 0) await this.#settle(target);
     if (direction >= 0) return;
     const { rows } = this.#cluster.watch.observer.state.value;
     // etcd would end it by itself within seconds, and refuse the next change until then.
-    await this.#calls.ask(null, (channel) => finishDowngrade(channel, rows, this.#parts.did)).catch(unlessFailure);
+    await this.#calls
+      .ask(null, (channel) => finishDowngrade(channel, rows, this.#parts.did))
+      .catch(unlessFailure);
   }
 
   async #begin(target: Etcd): Promise<void> {

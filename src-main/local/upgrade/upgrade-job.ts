@@ -11,7 +11,7 @@ import { RollingChange } from './rolling-change';
 export interface UpgradeOptions {
   readonly jobs: Pick<Jobs, 'run' | 'cancel'>;
   /** Saves a backup before anything changes, and returns its file; none is saved when omitted. */
-  readonly backUp?: ((signal: AbortSignal) => Promise<string>) | undefined;
+  readonly backUp?: (signal: AbortSignal) => Promise<string>;
 }
 
 /**
@@ -54,7 +54,9 @@ function refuse(cluster: LocalCluster, target: ClusterRecord['etcd']): void {
   refuseFor(cluster, target);
   refuseFewerLearners(record, recordWith(record, target));
   // Without a node's status, nobody can tell whether it has caught up.
-  const hidden = watch.observer.state.value.rows.find((row) => keepsStatus(row) && row.failure?.code !== 'NO_LEADER');
+  const hidden = watch.observer.state.value.rows.find(
+    (row) => keepsStatus(row) && row.failure?.code !== 'NO_LEADER',
+  );
   if (hidden) throw new Failure('MEMBERS_NEED_USER', { endpoint: hidden.endpoint });
 }
 

@@ -33,7 +33,9 @@ export class Waits {
 
   /** Until each of these nodes is sound, or has no process. */
   sound(nodes: readonly LocalNode[]): Promise<boolean> {
-    return this.#until(ELECTS_MS + this.#electionsMs, () => nodes.every((node) => node.isSound || !node.lives));
+    return this.#until(ELECTS_MS + this.#electionsMs, () =>
+      nodes.every((node) => node.isSound || !node.lives),
+    );
   }
 
   /** Until a node serves, and has an entry that was added after its start. Gives up as soon as it ends. */
@@ -62,7 +64,10 @@ export class Waits {
     // Before 3.6 no call tells it. A read that meets a write says nothing, and is repeated.
     const isUp = ({ dataFolder }: LocalNode) =>
       compareMinors(minorIn(databaseOf(dataFolder)) ?? '0.0', version) >= 0;
-    await this.#until(CONVERTS_MS, () => this.#members.some(({ lives }) => !lives) || this.#members.every(isUp));
+    await this.#until(
+      CONVERTS_MS,
+      () => this.#members.some(({ lives }) => !lives) || this.#members.every(isUp),
+    );
     await this.#cluster.watch.observer.refresh();
   }
 
@@ -82,7 +87,9 @@ export class Waits {
       return row?.failure === null ? row.status : null;
     };
     try {
-      return await this.#calls.ask(node, (voter) => this.#catchingUp.isDone(node.process ?? node, voter, statusNow));
+      return await this.#calls.ask(node, (voter) =>
+        this.#catchingUp.isDone(node.process ?? node, voter, statusNow),
+      );
     } catch (error) {
       if (!isFailure(error)) throw error;
       return false;

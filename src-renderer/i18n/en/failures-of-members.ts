@@ -258,6 +258,10 @@ export default {
     next: 'It does not serve with etcd {before} either. Its log says why.',
     nextBack: 'It serves with etcd {before} again. Its log says what went wrong.',
   },
+  ETCD_CHANGE_NOT_BACKED_UP: {
+    what: 'The backup was cancelled, so no node was changed.',
+    next: 'Try again, with or without a backup.',
+  },
   DOWNGRADE_STALLED: {
     what: 'The downgrade is enabled, but not all nodes have converted their data for etcd {version}. No node was restarted.',
     next: 'Their logs say why. Try to finish again, or go back.',

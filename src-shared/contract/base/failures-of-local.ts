@@ -121,6 +121,8 @@ export const localFailures = {
     isBack: v.boolean(),
     detail: v.string(),
   }),
+  /** The user cancelled the backup that was to precede a rolling change, which therefore did not begin. */
+  ETCD_CHANGE_NOT_BACKED_UP: v.object({}),
   /** A downgrade to `version` is enabled, but not all members have converted their data. */
   DOWNGRADE_STALLED: v.object({ version: v.string() }),
   /** A restore or recovery of that cluster has not finished, and may still put the kept data back. */

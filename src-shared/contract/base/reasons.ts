@@ -217,6 +217,7 @@ export const fileActions = v.picklist([
   'write-bookmarks',
   'write-jobs',
   'write-schemas',
+  'write-backups',
   'write-settings',
   'install-package',
 ]);
