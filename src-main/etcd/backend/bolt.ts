@@ -84,6 +84,34 @@ export function* allBoltEntries(path: string): Generator<Entry> {
   }
 }
 
+/**
+ * Passes each entry of such a bucket to `take`, in order, with the place of its value in the open file. The views are valid during
+ * the call. Takes pages of any size, and reads them into one buffer. Throws as `readBolt`.
+ */
+export function walkBolt(
+  descriptor: number,
+  bucket: string,
+  take: (key: Buffer, value: Buffer, offset: number) => void,
+): void {
+  let [room, pageOffset] = [Buffer.alloc(0), 0];
+  const pageAt = pagesOf(descriptor, (at, pageSize, left) => {
+    if (room.length < pageSize) room = Buffer.alloc(pageSize);
+    readSync(descriptor, room, 0, pageSize, at);
+    const bytes = (room.readUInt32LE(12) + 1) * pageSize;
+    if (bytes > left || room.readUIntLE(0, 6) * pageSize !== at) throw new BoltDamaged();
+    if (room.length < bytes) room = Buffer.concat([room], bytes);
+    if (bytes > pageSize) readSync(descriptor, room, pageSize, bytes - pageSize, at + pageSize);
+    pageOffset = at;
+    const page = room.subarray(0, bytes);
+    // A branch stays in use while the pages under it are read.
+    return page.readUInt16LE(8) === LEAF ? page : Buffer.from(page);
+  });
+  const page = bucketPage(pageAt, bucket);
+  if (!page) return;
+  for (const [key, value] of entriesUnder(pageAt, page))
+    take(key, value, pageOffset + value.byteOffset - room.byteOffset);
+}
+
 /** The last key of such a bucket; null when it is empty. Throws as `readBolt`. */
 export function lastBoltKey(path: string, bucket: string): Buffer | null {
   const descriptor = openRegularSync(path, 'read');
@@ -100,6 +128,11 @@ export function lastBoltKey(path: string, bucket: string): Buffer | null {
   } finally {
     closeSync(descriptor);
   }
+}
+
+/** Whether the open file has such a bucket. Throws as `readBolt`. */
+export function hasBucket(descriptor: number, bucket: string): boolean {
+  return bucketPage(pagesOf(descriptor), bucket) !== null;
 }
 
 /** Whether such a bucket has more than `max` entries. Throws as `readBolt`. */
@@ -164,7 +197,10 @@ function checkedPagesOf(descriptor: number): PageAt {
   return checked;
 }
 
-function pagesOf(descriptor: number): PageAt {
+/** Reads the page at a place in the file, which has `left` bytes from there on. */
+type PageReader = (at: number, pageSize: number, left: number) => Buffer;
+
+function pagesOf(descriptor: number, read = smallPages(descriptor)): PageAt {
   const { size } = fstatSync(descriptor);
   const { pageSize, root, pages } = newestMeta(descriptor, size);
   // The file was cut off. Free pages at its end may never have been written, so half of the size is enough.
@@ -172,7 +208,9 @@ function pagesOf(descriptor: number): PageAt {
   // A tree has each page once. In a damaged file, pages may form a cycle.
   let left = size;
   return (id = root) => {
-    const page = readPage(descriptor, { id, pageSize, size });
+    const at = Number(id) * pageSize;
+    if (id < META_PAGES || !(at + pageSize <= size)) throw new BoltDamaged();
+    const page = read(at, pageSize, size - at);
     left -= page.length;
     if (left < 0) throw new BoltDamaged();
     return page;
@@ -250,20 +288,12 @@ function isPageSize(size: number): boolean {
   return size >= 512 && size <= 1024 * 1024 && (size & (size - 1)) === 0;
 }
 
-interface Place {
-  readonly id: bigint;
-  readonly pageSize: number;
-  /** Of the file. */
-  readonly size: number;
-}
-
-function readPage(descriptor: number, { id, pageSize, size }: Place): Buffer {
-  const at = Number(id) * pageSize;
-  if (id < META_PAGES || !(at + pageSize <= size)) throw new BoltDamaged();
-  const header = readBytes(descriptor, at, HEADER);
-  const bytes = (header.readUInt32LE(12) + 1) * pageSize;
-  if (bytes > MAX_BYTES) throw new BoltDamaged();
-  return readBytes(descriptor, at, Math.min(bytes, size - at));
+function smallPages(descriptor: number): PageReader {
+  return (at, pageSize, left) => {
+    const bytes = (readBytes(descriptor, at, HEADER).readUInt32LE(12) + 1) * pageSize;
+    if (bytes > MAX_BYTES) throw new BoltDamaged();
+    return readBytes(descriptor, at, Math.min(bytes, left));
+  };
 }
 
 function readBytes(descriptor: number, at: number, count: number): Buffer {
