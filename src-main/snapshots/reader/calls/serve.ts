@@ -1,4 +1,11 @@
-import { create, type DescMessage, type DescMethod, type MessageInitShape, type MessageShape, toBinary } from '@bufbuild/protobuf';
+import {
+  create,
+  type DescMessage,
+  type DescMethod,
+  type MessageInitShape,
+  type MessageShape,
+  toBinary,
+} from '@bufbuild/protobuf';
 import { Auth } from '../../../etcd/gen/auth_pb';
 import { Cluster } from '../../../etcd/gen/cluster_pb';
 import { Election } from '../../../etcd/gen/election_pb';
@@ -47,7 +54,13 @@ export function serveDatabase(server: GrpcServer, database: Database): void {
     const lease = leases.get(ID);
     if (!lease) return { header, ID, TTL: -1n };
     const puts = keys ? ((leased ??= putsByLease(store)).get(ID) ?? []) : [];
-    return { header, ID, TTL: lease.ttl, grantedTTL: lease.grantedTtl, keys: puts.map((put) => store.changes.key(put)) };
+    return {
+      header,
+      ID,
+      TTL: lease.ttl,
+      grantedTTL: lease.grantedTtl,
+      keys: puts.map((put) => store.changes.key(put)),
+    };
   });
   answer(Cluster.method.memberList, () => ({ header, members: [{ ID: id, name: 'snapshot' }] }));
   answer(Maintenance.method.status, () => ({

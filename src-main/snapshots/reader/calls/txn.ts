@@ -35,7 +35,9 @@ const HOLDS: Readonly<Record<Result, (order: number) => boolean>> = {
 export function answerTxn(database: Database, request: TxnRequest): Uint8Array {
   if (writes(KV.method.txn, request)) throw refusal('write');
   const succeeded = request.compare.every((compare) => holds(database.store, compare));
-  const parts: Uint8Array[] = [toBinary(TxnResponseSchema, create(TxnResponseSchema, { header: headerOf(database), succeeded }))];
+  const parts: Uint8Array[] = [
+    toBinary(TxnResponseSchema, create(TxnResponseSchema, { header: headerOf(database), succeeded })),
+  ];
   let size = 0;
   for (const operation of succeeded ? request.success : request.failure) {
     const response = answerOperation(database, operation);
@@ -46,7 +48,8 @@ export function answerTxn(database: Database, request: TxnRequest): Uint8Array {
 }
 
 function answerOperation(database: Database, { request }: RequestOp): Uint8Array {
-  if (request.case === 'requestRange') return messageField(RESPONSE_RANGE, answerRange(database, request.value));
+  if (request.case === 'requestRange')
+    return messageField(RESPONSE_RANGE, answerRange(database, request.value));
   if (request.case === 'requestTxn') return messageField(RESPONSE_TXN, answerTxn(database, request.value));
   throw refusal('write');
 }

@@ -27,7 +27,8 @@ export class WatchStream {
 
   *answer({ requestUnion: request }: WatchRequest): Generator<Uint8Array> {
     if (request.case === 'createRequest') yield* this.#watch(request.value);
-    else if (request.case === 'cancelRequest') yield this.#response({ watchId: request.value.watchId, canceled: true });
+    else if (request.case === 'cancelRequest')
+      yield this.#response({ watchId: request.value.watchId, canceled: true });
     else if (request.case === 'progressRequest') yield this.#response({ watchId: NO_WATCH });
   }
 

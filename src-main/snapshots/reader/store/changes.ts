@@ -6,7 +6,14 @@ import { KeyNames } from './key-names';
 import { ByteStrings, Column } from './packed';
 
 /** The numbers of the fields of etcd's KeyValue. */
-export const KV_FIELD = { key: 1, createRevision: 2, modRevision: 3, version: 4, value: 5, lease: 6 } as const;
+export const KV_FIELD = {
+  key: 1,
+  createRevision: 2,
+  modRevision: 3,
+  version: 4,
+  value: 5,
+  lease: 6,
+} as const;
 export type Figure = Exclude<keyof typeof KV_FIELD, 'key' | 'value'>;
 
 /** An entry's key is its revision, `_` and its place in the transaction. That of a deletion has a `t` behind it. */
@@ -106,7 +113,8 @@ export class Changes {
 
   #readValue(change: number, into: Buffer, at: number): void {
     const size = this.#valueSizes.at(change);
-    if (readSync(this.#descriptor, into, at, size, this.#valueOffsets.at(change)) < size) throw new BoltDamaged();
+    if (readSync(this.#descriptor, into, at, size, this.#valueOffsets.at(change)) < size)
+      throw new BoltDamaged();
   }
 
   #add(keys: KeyNames, entry: Buffer, { revision, offset, isDeletion }: Entry): void {

@@ -66,9 +66,13 @@ async function read(file: string, descriptor: number, onProgress: (fraction: num
   const isSummed = hasChecksum(fstatSync(descriptor).size);
   const share = isSummed ? CHECKSUM_SHARE : 0;
   if (!(await matchesChecksum(file, undefined, (done) => onProgress(done * share)))) throw new BoltDamaged();
-  const changes = new Changes(descriptor, (bytes) => onProgress(share + (1 - share) * Math.min(bytes / size, 1)));
+  const changes = new Changes(descriptor, (bytes) =>
+    onProgress(share + (1 - share) * Math.min(bytes / size, 1)),
+  );
   // etcd finishes a scheduled compaction when it starts. A restore that raises the revision schedules one.
-  const compactions = ['finishedCompactRev', 'scheduledCompactRev'].flatMap((key) => readBolt(file, 'meta', key) ?? []);
+  const compactions = ['finishedCompactRev', 'scheduledCompactRev'].flatMap(
+    (key) => readBolt(file, 'meta', key) ?? [],
+  );
   const store = new Store(changes, Math.max(0, ...compactions.map((revision) => numberAt(revision, 0))));
   const appliedIndex = readBolt(file, 'meta', 'consistent_index')?.readBigUInt64BE(0) ?? 0n;
   return {
@@ -93,7 +97,7 @@ function leasesIn(descriptor: number): Map<bigint, StoredLease> {
   const leases = new Map<bigint, StoredLease>();
   walkBolt(descriptor, 'lease', (id, lease) => {
     let [grantedTtl, remaining] = [0n, 0n];
-    for (const fields = new Fields(lease, 0, lease.length); fields.next(); ) {
+    for (const fields = new Fields(lease, 0, lease.length); fields.next();) {
       if (fields.no === LEASE_FIELD.ttl) grantedTtl = fields.int64;
       else if (fields.no === LEASE_FIELD.remainingTtl) remaining = fields.int64;
     }

@@ -70,7 +70,7 @@ export function sortedOrder(names: ByteStrings): Uint32Array {
     const { from, to, depth } = part;
     const pivot = byteAt(from + Math.floor(Math.random() * (to - from)), depth);
     let [below, above] = [from, to];
-    for (let place = from; place < above; ) {
+    for (let place = from; place < above;) {
       const byte = byteAt(place, depth);
       if (byte < pivot) swap(below++, place++);
       else if (byte > pivot) swap(place, --above);

@@ -72,7 +72,8 @@ export class Store {
     const ranks = this.ranksOf(range);
     if (ranks.to - ranks.from <= FEW_KEYS) return this.#list(ranks, revision);
     const all = this.listing(revision);
-    const placeOf = (rank: number) => firstWhere(0, all.length, (place) => this.rankOf(all[place] ?? 0) >= rank);
+    const placeOf = (rank: number) =>
+      firstWhere(0, all.length, (place) => this.rankOf(all[place] ?? 0) >= rank);
     return all.subarray(placeOf(ranks.from), placeOf(ranks.to));
   }
 
