@@ -44,11 +44,13 @@ function prefixText(about: { readonly prefix: string; readonly only?: 'permitted
 
 type TextData = Readonly<Record<string, string | number>>;
 
-/** Data as texts write it. */
+/** Data as texts write it. A number whose name ends in `bytes` or `Bytes` is a size. */
 function written(data: TextData): TextData {
   const entries = Object.entries(data);
+  const figure = (name: string, value: number) =>
+    /bytes$/i.test(name) ? formatBytes(value) : formatNumber(value);
   return Object.fromEntries(
-    entries.map(([name, value]) => [name, typeof value === 'number' ? formatNumber(value) : value]),
+    entries.map(([name, value]) => [name, typeof value === 'number' ? figure(name, value) : value]),
   );
 }
 

@@ -11,6 +11,8 @@ interface Shown {
   readonly title: TextKey;
   readonly icon: Component;
   readonly component: Component;
+  /** Whether it is about a running cluster, so that a snapshot shows a note in its place. */
+  readonly needsCluster?: true;
 }
 
 /**
@@ -27,6 +29,8 @@ export interface Area {
   readonly always?: Component;
   /** What the cluster view shows for one kind of connection. */
   readonly clusterKind?: ClusterKind;
+  /** Takes the place of the cluster view for a snapshot file. `useMenu` is that of a `ClusterKind`. */
+  readonly ofSnapshot?: { readonly view: Component; readonly useMenu: ClusterKind['useMenu'] };
   /** A tab of the Cluster area. It is mounted while it is shown, in a panel that scrolls, and stays when the connection changes. */
   readonly clusterTab?: {
     readonly id: Exclude<ClusterTabId, 'overview'>;
@@ -52,7 +56,7 @@ export interface Area {
   /** What the area adds to the view of every cluster. */
   readonly ofCluster?: {
     /** Renders nothing when there is nothing to show. */
-    readonly belowRing: Component;
+    readonly belowRing?: Component;
     /** Called in the view's setup: entries at the top of the cluster's menu. */
     readonly useMenu?: () => () => readonly MenuItem[];
   };

@@ -36,6 +36,7 @@ const { parts, choose, menuOf, draw } = kind.use();
 const later = useFrameLater(() => parts.value && { ...parts.value, state: members.state });
 
 const added = useAreas().flatMap(({ ofCluster }) => ofCluster ?? []);
+const belowRing = added.flatMap((each) => each.belowRing ?? []);
 const menus = added.flatMap(({ useMenu }) => useMenu?.() ?? []);
 const header = computed(() => {
   const shown = later.value ?? parts.value;
@@ -121,7 +122,7 @@ const header = computed(() => {
           </MemberDetail>
         </div>
       </template>
-      <component :is="belowRing" v-for="({ belowRing }, index) in added" :key="index" />
+      <component :is="part" v-for="(part, index) in belowRing" :key="index" />
       <MemberTable
         v-if="later && !parts.instead"
         class="max-h-[36%] shrink-0 border-t border-line"
