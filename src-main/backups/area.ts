@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { basename, isAbsolute } from 'node:path';
+import { isAbsolute } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { BackupsState } from '@shared/contract/backups';
 import { type ConnectionRef, presentOf } from '@shared/contract/base/connection-ref';
@@ -36,10 +36,9 @@ export function backupsArea(needs: AreaNeeds, os: Implementer['backups']) {
   const publish = () => void (state.value = describe(needs, scheduler));
   for (const source of [catalogue.records, catalogue.missing, scheduler]) parts.add(source.onChange(publish));
   const router = {
-    watch: os.watch.handler(({ signal }) => {
-      void catalogue.check();
-      return serveLive(state, signal);
-    }),
+    watch: os.watch.handler(({ signal }) => serveLive(state, signal)),
+    check: os.check.handler(() => catalogue.check()),
+    forget: os.forget.handler(({ input }) => catalogue.forget(input.backup)),
     save: os.save.handler(async ({ input: { connection, target }, context }) => {
       if (target.kind === 'folder') return { job: backups.start(connection, target).id };
       const path = chosenPath(target.path, 'target.path', context);
@@ -47,11 +46,11 @@ export function backupsArea(needs: AreaNeeds, os: Implementer['backups']) {
       return { job: backups.start(connection, { ...target, path }).id };
     }),
     remove: os.remove.handler(({ input }) => backups.remove(input.backup)),
-    download: os.download.handler(async ({ input, context: { offerDownload } }) => {
-      if (!offerDownload)
+    download: os.download.handler(async ({ input, context: { downloads } }) => {
+      if (!downloads)
         throw new Failure('UNSUPPORTED_HERE', { action: 'choose-file', platform: process.platform });
       const { path } = await backups.find(input.backup);
-      return { url: offerDownload({ path, name: basename(path) }) };
+      return { url: downloads.offer(path) };
     }),
     schedule: os.schedule.handler(async ({ input: { connection, settings }, context }) => {
       if (!connections.has(connection)) throw new Failure('NOT_FOUND', { what: 'connection', name: '' });

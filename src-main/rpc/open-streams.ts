@@ -32,8 +32,8 @@ export interface CallContext {
   /** Whether the caller opened the audience URL. */
   readonly isAudience?: boolean;
   readonly audienceUrl?: string;
-  /** Set for a browser. Returns a URL that sends the file once, within a minute. */
-  readonly offerDownload?: (file: { readonly path: string; readonly name: string }) => string;
+  /** Set for a browser. `offer` returns a URL that sends a file of this machine. */
+  readonly downloads?: { offer(path: string): string };
   /** Of this call alone: see `Confirmable`. */
   readonly confirmed?: boolean;
   /** Set when the transport can be slow. `caughtUp` waits until nearly everything sent so far has arrived. */

@@ -8,6 +8,7 @@ import type { Log } from '../base/log';
 import { pageHeaders, type StaticFile } from '../base/host/static-files';
 import { texts } from '../base/texts';
 import type { Access } from './access';
+import type { Downloads } from './downloads';
 import {
   SIGN_IN_SCRIPT_PATH,
   signInScript,
@@ -32,14 +33,13 @@ const LET_IN = 404;
 const LINGER_MS = 1000;
 
 /**
- * Answers a browser's requests: '/?token=' starts a session, and a session may read the window's files. A program
+ * Answers a browser's requests: '/?token=' starts a session, and a session may read the window's files and its downloads. A program
  * that starts a browser gets a ticket for it from '/ticket?token='. The WebSocket at '/rpc' is served elsewhere; a
  * plain request there tells a page whether its key is still valid.
  */
 export function requestListener(
   staticFiles: ReadonlyMap<string, StaticFile>,
-  access: Access,
-  log: Log,
+  { access, downloads, log }: { access: Access; downloads: Downloads; log: Log },
 ): RequestListener {
   const files = readingOnce(staticFiles);
   return (request, response) => {
@@ -47,7 +47,7 @@ export function requestListener(
       if (response.statusCode === 401 || response.statusCode === 421)
         log.warn('a request was refused', { reason: String(response.statusCode) });
     });
-    answer(request, response, access, files).catch((error: unknown) => {
+    answer(request, response, { access, downloads, files }).catch((error: unknown) => {
       log.error('a request failed', { url: request.url, reason: errorText(error) });
       if (!response.headersSent) send(response, 500, TEXT, `${texts.answers.fileNotRead}\n`);
       else response.destroy();
@@ -100,8 +100,7 @@ function readingOnce(staticFiles: ReadonlyMap<string, StaticFile>): Files {
 async function answer(
   request: IncomingMessage,
   response: ServerResponse,
-  access: Access,
-  files: Files,
+  { access, downloads, files }: { access: Access; downloads: Downloads; files: Files },
 ): Promise<void> {
   if (access.isAmbiguous(request)) {
     send(response, 307, TEXT, '', {
@@ -146,6 +145,7 @@ async function answer(
     send(response, 401, HTML, signInPage);
     return;
   }
+  if (await downloads.send(path, response)) return;
   const found = await files(path);
   if (found) {
     const isGzipped = request.headers['accept-encoding']?.split(/, ?/).includes('gzip');

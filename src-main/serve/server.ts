@@ -6,6 +6,7 @@ import type { StaticFile } from '../base/host/static-files';
 import type { ServedRouter } from '../areas';
 import { Access } from './access';
 import { capHttpConnections } from './connection-cap';
+import { Downloads } from './downloads';
 import { refuseUnreadable, requestListener } from './http';
 import { listenAt, listenAtNewOrigin } from './listen';
 import { serveSockets } from './sockets';
@@ -48,9 +49,10 @@ export async function startServer({
     await closed;
   });
   const access = new Access(place);
-  server.on('request', requestListener(staticFiles, access, log));
+  const downloads = new Downloads();
+  server.on('request', requestListener(staticFiles, { access, downloads, log }));
   server.on('clientError', refuseUnreadable);
-  store.add(serveSockets(server, router, { access, log }));
+  store.add(serveSockets(server, router, { access, downloads, log }));
   return {
     port: place.port,
     url: `${access.origin}/?token=${access.token}`,

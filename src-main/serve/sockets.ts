@@ -17,6 +17,7 @@ import type { ServedRouter } from '../areas';
 import type { Access } from './access';
 import { MAX_CONNECTIONS } from './connection-cap';
 import { DeliveryTracker } from './delivery-tracker';
+import type { Downloads } from './downloads';
 import { RequestBackpressure } from './backpressure';
 import { callContext } from '../rpc/open-streams';
 import { wire } from '../rpc/wire';
@@ -36,9 +37,11 @@ export function serveSockets(
   router: ServedRouter,
   {
     access,
+    downloads,
     log,
   }: {
     access: Pick<Access, 'refusedUpgrade' | 'isAudience' | 'audienceUrl' | 'countersign'>;
+    downloads?: Pick<Downloads, 'offer'>;
     log: Log;
   },
 ): Disposable {
@@ -62,7 +65,7 @@ export function serveSockets(
     socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
     if (!isAudience) socket.send(greetingOf(access.countersign));
     const delivery = new DeliveryTracker(socket);
-    const options = callContext({ isAudience, audienceUrl: access.audienceUrl, delivery });
+    const options = callContext({ isAudience, audienceUrl: access.audienceUrl, delivery, ...(downloads && { downloads }) });
     // The library only sends on this. Its own listener would print a malformed message on the terminal, unescaped.
     const peer = { send: keepAlive(socket, request.socket, delivery), addEventListener: () => undefined };
     const unanswered = new RequestBackpressure(socket);

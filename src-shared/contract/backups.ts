@@ -104,14 +104,17 @@ const ofConnection = v.object({ connection: connectionRef });
 
 /** Verified snapshots of clusters, and their schedules. Nothing here writes to a cluster. */
 export const backups = {
-  /** Opening it checks which files are still there. */
   watch: live(v.object({}), backupsState),
+  /** Finds out which files are still there, for `isMissing`. */
+  check: procedure.output(v.void()),
   /** Starts the job that saves a snapshot. FILE_EXISTS, PATH_TAKEN. A browser may not name a path. */
   save: procedure
     .input(v.object({ connection: connectionRef, target: backupTarget }))
     .output(v.object({ job: v.string() })),
   /** Deletes a backup's file, and takes it off the list. Another file that has taken its name stays. */
   remove: procedure.input(one).output(v.void()),
+  /** Takes a backup off the list, and leaves its file alone. */
+  forget: procedure.input(one).output(v.void()),
   /** For a browser: a URL of this host that sends the file once, within a minute. BACKUP_GONE, UNSUPPORTED_HERE. */
   download: procedure.input(one).output(v.object({ url: v.string() })),
   /** Sets a connection's schedule, or ends it with null. A new schedule takes its first backup at once. */

@@ -2,6 +2,7 @@ import { Copy, FileOutput, Pencil, Trash2 } from '@lucide/vue';
 import type { RemoteConnection } from '@shared/contract/connections';
 import { t } from '../../i18n/text';
 import { type Actions, useActions } from '../../actions/use-actions';
+import { backUpAction } from '../../connection/backups';
 import { useRemotes } from '../../connection/remotes';
 import { copyAnnounced } from '../../words/announce';
 
@@ -33,6 +34,7 @@ export function useConnectionActions(): Actions<RemoteConnection> {
       icon: FileOutput,
       run: ({ id }) => (remotes.asking = { about: 'export', id }),
     },
+    backUpAction<RemoteConnection>('data', ({ id }) => ({ kind: 'remote', id })),
     {
       id: 'remove',
       section: 'remove',

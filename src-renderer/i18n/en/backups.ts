@@ -21,6 +21,7 @@ export default {
     savedIn: 'It is saved in {folder}, on the machine that runs Quorate.',
     download: 'Download it, too',
     submit: 'Back up',
+    verified: 'Its SHA-256 is verified.',
     show: 'Show backups',
   },
   unconfirmed: 'No quorum',
@@ -57,7 +58,7 @@ export default {
     submit: 'Delete backup',
   },
   all: {
-    open: 'All backups',
+    folder: 'The backups folder is {folder}.',
     title: 'All backups',
     text: 'Backups stay when their cluster or connection is deleted.',
     kept: 'The backups of {name} are kept.',
@@ -66,7 +67,8 @@ export default {
   schedule: {
     open: 'Schedule…',
     title: 'Schedule backups of {name}',
-    when: 'A schedule runs only while Quorate runs: the desktop app, “quorate serve”, or the background process of a cluster that “quorate up” started. A backup that is overdue is taken soon after the next start.',
+    when: 'A schedule runs only while Quorate runs.',
+    whenText: 'That is the desktop app, “quorate serve”, or the background process while a cluster from “quorate up” runs. An overdue backup is taken soon after the next start.',
     every: 'How often',
     off: 'Never',
     hours: 'Every hour | Every {n} hours',
@@ -80,7 +82,7 @@ export default {
     folder: 'Folder',
     folderHint: 'Leave it empty for the backups folder.',
     submit: 'Save',
-    none: 'No schedule.',
+    savedIn: 'Backups are saved in {folder}, on the machine that runs Quorate.',
     summary: '{every}, while Quorate runs.',
     keeps: 'Keeps the latest one. | Keeps the latest {n}.',
     keepsAll: 'Keeps all.',
@@ -88,7 +90,6 @@ export default {
     running: 'A backup is being taken.',
     stopped: 'A backup is due, and waits for the cluster to start.',
     failed: 'The scheduled backup of {name} failed at {time}.',
-    retry: 'Quorate tries again at {time}.',
     tryNow: 'Try now',
     missed: '{n} scheduled backup of {name} was missed. | {n} scheduled backups of {name} were missed.',
     missedText:
