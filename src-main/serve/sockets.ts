@@ -65,7 +65,12 @@ export function serveSockets(
     socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
     if (!isAudience) socket.send(greetingOf(access.countersign));
     const delivery = new DeliveryTracker(socket);
-    const options = callContext({ isAudience, audienceUrl: access.audienceUrl, delivery, ...(downloads && { downloads }) });
+    const options = callContext({
+      isAudience,
+      audienceUrl: access.audienceUrl,
+      delivery,
+      ...(downloads && { downloads }),
+    });
     // The library only sends on this. Its own listener would print a malformed message on the terminal, unescaped.
     const peer = { send: keepAlive(socket, request.socket, delivery), addEventListener: () => undefined };
     const unanswered = new RequestBackpressure(socket);

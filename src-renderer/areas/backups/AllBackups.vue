@@ -10,7 +10,12 @@ const backups = useBackups();
 </script>
 
 <template>
-  <UiDialog v-model:open="open" size="xl" :title="t('backups.all.title')" :description="t('backups.all.text')">
+  <UiDialog
+    v-model:open="open"
+    size="xl"
+    :title="t('backups.all.title')"
+    :description="t('backups.all.text')"
+  >
     <div class="flex flex-col gap-2">
       <BackupTable :rows="backups.all" names-cluster />
       <p class="text-xs wrap-anywhere text-ink-muted select-text">

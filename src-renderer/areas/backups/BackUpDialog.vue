@@ -115,7 +115,12 @@ function showList(): void {
       <UiButton v-if="result && isInBrowser" @click="backups.download(result.backup)">
         {{ t('backups.action.download') }}
       </UiButton>
-      <UiButton variant="primary" :busy="busy || isRunning" in-background @click="result ? showList() : start()">
+      <UiButton
+        variant="primary"
+        :busy="busy || isRunning"
+        in-background
+        @click="result ? showList() : start()"
+      >
         {{ result ? t('backups.dialog.show') : t('backups.dialog.submit') }}
       </UiButton>
     </template>

@@ -61,6 +61,10 @@ watch(
     :connection="backupRequest"
     @close="backupRequest = null"
   />
-  <ScheduleDialog v-if="backups.scheduling" :connection="backups.scheduling" @close="backups.scheduling = null" />
+  <ScheduleDialog
+    v-if="backups.scheduling"
+    :connection="backups.scheduling"
+    @close="backups.scheduling = null"
+  />
   <AllBackups v-if="backups.isAllOpen" v-model:open="backups.isAllOpen" />
 </template>

@@ -47,7 +47,9 @@ function shortPath({ path }: ListedBackup): string {
           <th scope="col" class="text-right">{{ t('backups.list.size') }}</th>
           <th scope="col">{{ t('backups.list.version') }}</th>
           <th scope="col" class="w-full">{{ t('backups.list.file') }}</th>
-          <th scope="col"><span class="sr-only">{{ t('backups.list.actions') }}</span></th>
+          <th scope="col">
+            <span class="sr-only">{{ t('backups.list.actions') }}</span>
+          </th>
         </tr>
       </thead>
       <tbody>
@@ -55,7 +57,9 @@ function shortPath({ path }: ListedBackup): string {
           <th scope="row" class="font-normal tabular-nums">
             <span class="flex items-center gap-2">
               {{ formatDateTime(row.takenAt) }}
-              <UiBadge v-if="row.origin === 'schedule'" tone="muted">{{ t('backups.list.scheduled') }}</UiBadge>
+              <UiBadge v-if="row.origin === 'schedule'" tone="muted">{{
+                t('backups.list.scheduled')
+              }}</UiBadge>
               <UiBadge v-if="!row.isCurrent" tone="warn" :data-hint="t('backups.unconfirmedText')">
                 {{ t('backups.unconfirmed') }}
               </UiBadge>
@@ -72,12 +76,19 @@ function shortPath({ path }: ListedBackup): string {
           </td>
           <td class="text-right tabular-nums">{{ formatBytes(row.bytes) }}</td>
           <td>{{ row.version }}</td>
-          <td class="max-w-0 min-w-32 truncate font-mono text-xs text-ink-muted select-text" :data-hint="row.path">
+          <td
+            class="max-w-0 min-w-32 truncate font-mono text-xs text-ink-muted select-text"
+            :data-hint="row.path"
+          >
             {{ shortPath(row) }}
           </td>
           <td>
             <span class="flex items-center justify-end gap-1">
-              <UiButton size="sm" :refusal="actions.disabledReason('open', row)" @click="actions.run('open', row)">
+              <UiButton
+                size="sm"
+                :refusal="actions.disabledReason('open', row)"
+                @click="actions.run('open', row)"
+              >
                 {{ t('backups.action.open') }}
               </UiButton>
               <UiMenu

@@ -19,7 +19,9 @@ const schedule = computed(() => connection.ref && backups.scheduleOf(connection.
   <section v-if="connection.ref" class="flex flex-col gap-2" :aria-label="t('backups.title')">
     <div class="flex flex-wrap items-center gap-2">
       <h3 class="mr-auto text-sm font-semibold">{{ t('backups.title') }}</h3>
-      <UiButton size="sm" variant="ghost" @click="backups.isAllOpen = true">{{ t('backups.all.title') }}</UiButton>
+      <UiButton size="sm" variant="ghost" @click="backups.isAllOpen = true">{{
+        t('backups.all.title')
+      }}</UiButton>
       <UiButton size="sm" :icon="CalendarClock" @click="backups.scheduling = connection.ref">
         {{ t('backups.schedule.open') }}
       </UiButton>

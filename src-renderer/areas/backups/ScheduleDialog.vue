@@ -96,7 +96,9 @@ const save = () =>
         >
           <UiTextInput v-bind="field" v-model="folder" mono :placeholder="backups.folder" />
         </UiField>
-        <p v-else class="wrap-anywhere">{{ t('backups.schedule.savedIn', { folder: folder || backups.folder }) }}</p>
+        <p v-else class="wrap-anywhere">
+          {{ t('backups.schedule.savedIn', { folder: folder || backups.folder }) }}
+        </p>
         <BackupContents :connection="connection" />
         <UiBanner tone="info" :title="t('backups.schedule.when')" :text="t('backups.schedule.whenText')" />
       </template>

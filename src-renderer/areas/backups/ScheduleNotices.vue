@@ -14,17 +14,24 @@ import { useBackups } from './store';
 /** The scheduled backups that failed or were missed, whichever cluster is shown. */
 const backups = useBackups();
 
-const tryNow = (connection: ConnectionRef) => engine.backups.runSchedule({ connection }).catch(announceFailure);
-const dismiss = (connection: ConnectionRef) => engine.backups.dismissMissed({ connection }).catch(announceFailure);
+const tryNow = (connection: ConnectionRef) =>
+  engine.backups.runSchedule({ connection }).catch(announceFailure);
+const dismiss = (connection: ConnectionRef) =>
+  engine.backups.dismissMissed({ connection }).catch(announceFailure);
 </script>
 
 <template>
-  <template v-for="{ connection, failed, missed, activity, nextAt } in backups.schedules" :key="nameOf(connection)">
+  <template
+    v-for="{ connection, failed, missed, activity, nextAt } in backups.schedules"
+    :key="nameOf(connection)"
+  >
     <UiBanner
       v-if="failed"
       class="mx-3 mt-3 shrink-0"
       tone="danger"
-      :title="t('backups.schedule.failed', { name: connectionName(connection), time: formatDateTime(failed.at) })"
+      :title="
+        t('backups.schedule.failed', { name: connectionName(connection), time: formatDateTime(failed.at) })
+      "
       :text="failureSentence(failed.failure)"
     >
       <p class="text-ink-muted">{{ t(`backups.schedule.${activity}`, { time: formatDateTime(nextAt) }) }}</p>
@@ -32,7 +39,9 @@ const dismiss = (connection: ConnectionRef) => engine.backups.dismissMissed({ co
         <UiButton size="sm" :busy="activity === 'running'" @click="tryNow(connection)">
           {{ t('backups.schedule.tryNow') }}
         </UiButton>
-        <UiButton size="sm" @click="backups.scheduling = connection">{{ t('backups.schedule.open') }}</UiButton>
+        <UiButton size="sm" @click="backups.scheduling = connection">{{
+          t('backups.schedule.open')
+        }}</UiButton>
       </template>
     </UiBanner>
     <UiBanner
@@ -40,7 +49,11 @@ const dismiss = (connection: ConnectionRef) => engine.backups.dismissMissed({ co
       class="mx-3 mt-3 shrink-0"
       tone="warn"
       :title="
-        t('backups.schedule.missed', { n: formatNumber(missed.count), name: connectionName(connection) }, missed.count)
+        t(
+          'backups.schedule.missed',
+          { n: formatNumber(missed.count), name: connectionName(connection) },
+          missed.count,
+        )
       "
       :text="t('backups.schedule.missedText', { time: formatDateTime(missed.since) })"
     >

@@ -68,7 +68,8 @@ export default {
     open: 'Schedule…',
     title: 'Schedule backups of {name}',
     when: 'A schedule runs only while Quorate runs.',
-    whenText: 'That is the desktop app, “quorate serve”, or the background process while a cluster from “quorate up” runs. An overdue backup is taken soon after the next start.',
+    whenText:
+      'That is the desktop app, “quorate serve”, or the background process while a cluster from “quorate up” runs. An overdue backup is taken soon after the next start.',
     every: 'How often',
     off: 'Never',
     hours: 'Every hour | Every {n} hours',
