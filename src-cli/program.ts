@@ -7,6 +7,7 @@ import { newProgram, parse } from './frame/parse';
 import { addKeyCommands } from './keys/definitions';
 import { addOpen } from './open/definition';
 import { addServe } from './serve/definition';
+import { addSnapshot } from './snapshot/definition';
 import { texts } from './texts/index';
 
 const ABOUT_THE_PROGRAM = ['-h', '--help', '-V', '--version'];
@@ -26,6 +27,8 @@ export function runProgram(args: readonly string[]): Promise<number> {
   addServe(program);
   addClusterCommands(program);
   addKeyCommands(program);
+  program.commandsGroup(texts.groups.upkeep);
+  addSnapshot(program);
   program.commandsGroup(texts.groups.failures);
   addDrill(program);
   addExplain(program);

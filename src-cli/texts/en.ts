@@ -2,6 +2,7 @@ import { clusters } from './en-clusters';
 import { drill } from './en-drill';
 import { guards } from './en-guards';
 import { open, serve } from './en-hosts';
+import { snapshot } from './en-snapshot';
 import { keys } from './en-keys';
 
 /** The command's texts in English: each other language has the same names. */
@@ -12,8 +13,14 @@ export const en = {
   keys,
   open,
   serve,
+  snapshot,
 
-  groups: { app: 'The app:', failures: 'Studying failures:', shell: 'The shell:' },
+  groups: {
+    app: 'The app:',
+    upkeep: 'Keeping a cluster well:',
+    failures: 'Studying failures:',
+    shell: 'The shell:',
+  },
 
   explain: {
     description: 'tell the story of the elections in etcd’s logs, or in a recording',

@@ -18,6 +18,8 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   scroll: async () => (await import('./scale/scroll')).scroll(),
   strain: async () => (await import('./scale/strain')).strain(),
   table: async () => (await import('./scale/table')).table(),
+  snapshot: async () => (await import('./snapshot')).snapshot(),
+  offline: async () => (await import('./offline')).offline(),
   overview: async () => (await import('./overview')).overview(),
   search: async () => (await import('./scale/search')).search(),
   timeline: async () => (await import('./timeline')).timeline(),
