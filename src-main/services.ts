@@ -124,7 +124,7 @@ export async function openServices(
   const journal = parts.add(new Journal(join(dataFolder, 'changes'), log));
   const changes = new DirectWrites(journal, (to) => connections.client(to));
   const timelines = parts.add(new Timelines(clusters, connections));
-  const metrics = parts.add(new Metrics(connections));
+  const metrics = parts.add(new Metrics(connections, (id) => remotes.recordOf(id)?.metricsUrls));
   const backups = new Backups({ dataFolder, connections, clusters, remotes, jobs, commands, log });
   return {
     ...options,
