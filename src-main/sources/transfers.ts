@@ -54,6 +54,12 @@ export class Transfers {
     return pieces;
   }
 
+  /** Hands an upload over to the caller, who deletes it. Later files no longer drop it. TRANSFER_GONE. */
+  release(path: string): void {
+    this.#find(path);
+    this.#files.delete(path);
+  }
+
   /** Keeps a file of the folder under a name. */
   async keep(name: string, file: Kept): Promise<void> {
     let total = [...this.#files.values()].reduce((sum, { size }) => sum + size, 0);

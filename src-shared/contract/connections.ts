@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { fromText } from '../bytes';
 import { bytes } from './base/bytes';
 import { connectionRef } from './base/connection-ref';
-import { decimal } from './base/numbers';
+import { count, decimal } from './base/numbers';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
 import { hopReport, type RouteSettings, routeSettings } from './routes';
@@ -201,6 +201,12 @@ export const openSnapshot = v.object({
   /** The connection that it is a backup of; null when that is not known. */
   origin: v.nullable(connectionRef),
   revision: decimal,
+  /** Its history begins here; 0 when it was never compacted. */
+  compactedRevision: decimal,
+  /** In the whole file, whatever the namespace. */
+  keys: count,
+  /** A member's own `db` has none. */
+  hasChecksum: v.boolean(),
   /** When the file was last written, in ISO 8601. A snapshot holds no date. */
   modifiedAt: v.string(),
   /** Bytes. */
