@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { Settings } from '@shared/contract/settings';
 import { computed, ref, useTemplateRef } from 'vue';
+import { useConnection } from './connection/current';
 import { t } from './i18n/text';
 import { useSettings } from './settings/settings';
 import AreaRail from './shell/AreaRail.vue';
@@ -14,6 +15,7 @@ import { announceDeletedConnections } from './shell/deleted-connections';
 import BottomDock from './shell/BottomDock.vue';
 import ErrorBoundary from './shell/ErrorBoundary.vue';
 import HeldWrites from './shell/HeldWrites.vue';
+import NeedsCluster from './shell/NeedsCluster.vue';
 import { useInterfaceSize } from './shell/look/interface-size';
 import TransportBanner from './shell/TransportBanner.vue';
 import { registerShellCommands } from './shell/shell-commands';
@@ -36,6 +38,7 @@ async function change(to: Partial<Settings>): Promise<void> {
 const toggleTheme = () => void change({ theme: toggled(theme.value) });
 
 const main = useTemplateRef<HTMLElement>('main');
+const connection = useConnection();
 const areas = useAreas();
 const area = computed(() => areas.find(({ id }) => id === shownArea.value)?.view);
 const always = areas.flatMap((each) => each.always ?? []);
@@ -86,7 +89,8 @@ followAddress();
           <!-- In a low window, the dock would leave an area no room for its rows. -->
           <div class="h-full min-h-64 overflow-hidden">
             <ErrorBoundary :key="shownArea">
-              <component :is="area.component" v-if="area" />
+              <NeedsCluster v-if="area?.needsCluster && connection.snapshot" :title="area.title" />
+<component :is="area.component" v-else-if="area" />
             </ErrorBoundary>
           </div>
         </main>

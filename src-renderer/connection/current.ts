@@ -37,6 +37,12 @@ export type Connection =
       readonly snapshot: OpenSnapshot;
     };
 
+/** In the escaped notation of keys; '' for none. */
+export function namespaceOf(each: Connection): string {
+  if (each.kind === 'local') return '';
+  return each.kind === 'remote' ? each.remote.namespace : each.snapshot.namespace;
+}
+
 /**
  * The connection this window shows. Every area that acts on etcd takes `ref` from here and shows nothing
  * while it is null. Each window has its own; a new window starts with the last one chosen in any window.
@@ -88,6 +94,9 @@ export const useConnection = defineStore('connection', () => {
     () => connections.value.find(({ ref }) => isSameConnection(ref, shown.value)) ?? null,
   );
 
+  const lastCluster = shallowRef<ConnectionRef | null>(null);
+  watch(current, (now) => now && now.kind !== 'snapshot' && (lastCluster.value = now.ref), { immediate: true });
+
   /** Shows this connection, now or as soon as it is known. */
   function select(ref: ConnectionRef): void {
     wanted.value = presentOf(ref);
@@ -122,6 +131,9 @@ export const useConnection = defineStore('connection', () => {
      * the same connection is shown, so watchers can rely on identity.
      */
     ref: computed(() => (current.value === null ? null : shown.value)),
+    current,
+    /** The connection that was shown last and is no snapshot. */
+    lastCluster,
     name: computed(() => current.value?.name ?? ''),
     colour: computed(() => current.value?.colour ?? null),
     kind: computed(() => current.value?.kind ?? null),

@@ -6,6 +6,7 @@ import { isMet, type Need } from './needs';
 
 /** Why the current connection would refuse a write, as a sentence; null when it would not, or that is not known. Reactive. */
 export function writeRefusal(need?: Need): string | null {
+  if (useConnection().snapshot) return t('snapshots.readOnly');
   if (useConnection().readOnly) return t('ui.readOnly');
   return need ? rolesRefusal(need) : null;
 }
@@ -13,6 +14,7 @@ export function writeRefusal(need?: Need): string | null {
 /** As `writeRefusal`, for any connection. Only the roles on the current one are known. */
 export function refusalAt(connection: ConnectionRef, need: Need): string | null {
   const all = useConnection();
+  if (all.find(connection)?.kind === 'snapshot') return t('snapshots.readOnly');
   if (all.isReadOnly(connection)) return t('ui.readOnly');
   return isSameConnection(connection, all.ref) ? rolesRefusal(need) : null;
 }

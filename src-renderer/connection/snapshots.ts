@@ -1,34 +1,25 @@
-import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import type { CloneRequest, OpenRequest } from '@shared/contract/snapshots';
 import { shallowRef } from 'vue';
-
-/** A snapshot on the engine's machine. `origin` is the connection that it is a backup of, whose namespace it gets. */
-interface SnapshotAt {
-  readonly path: string;
-  readonly origin?: ConnectionRef;
-}
-
-/** What a local cluster is cloned from: a file, or a remote connection or open snapshot. */
-export type CloneSource = { readonly path: string } | { readonly connection: ConnectionRef };
 
 /** What the area of snapshots has been asked for. */
 export const snapshotRequest = shallowRef<
-  | { readonly about: 'choose'; readonly file?: File }
-  | ({ readonly about: 'open' } & SnapshotAt)
-  | { readonly about: 'clone'; readonly source: CloneSource }
+  | { readonly about: 'choose'; readonly file: File | undefined }
+  | { readonly about: 'open'; readonly snapshot: OpenRequest }
+  | { readonly about: 'clone'; readonly source: CloneRequest['source'] }
   | null
 >(null);
 
-/** Opens a snapshot as a connection and shows its keys. Reports a failure itself. */
-export function openSnapshot(snapshot: SnapshotAt): void {
-  snapshotRequest.value = { about: 'open', ...snapshot };
+/** Opens a snapshot on the engine's machine as a connection, and shows its keys. Reports a failure itself. */
+export function openSnapshot(snapshot: OpenRequest): void {
+  snapshotRequest.value = { about: 'open', snapshot };
 }
 
 /** Asks which snapshot to open; `file` is one that the user has already handed in. */
 export function askForSnapshot(file?: File): void {
-  snapshotRequest.value = { about: 'choose', ...(file && { file }) };
+  snapshotRequest.value = { about: 'choose', file };
 }
 
 /** Opens the dialog "Clone to local". */
-export function askToClone(source: CloneSource): void {
+export function askToClone(source: CloneRequest['source']): void {
   snapshotRequest.value = { about: 'clone', source };
 }

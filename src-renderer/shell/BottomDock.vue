@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ChevronDown, ChevronUp } from '@lucide/vue';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
+import { useConnection } from '../connection/current';
 import { t } from '../i18n/text';
 import UiIconButton from '../ui/buttons/UiIconButton.vue';
 import UiResizeHandle from '../ui/UiResizeHandle.vue';
@@ -13,11 +14,13 @@ import {
   useDock,
 } from '../navigation/dock';
 import ErrorBoundary from './ErrorBoundary.vue';
+import NeedsCluster from './NeedsCluster.vue';
 import { useAreas } from '../navigation/area';
 import { useWindowSize } from '../ui/scale';
 
 /** The dock at the bottom: a row of tabs that is always there, and the panel above which one can put away. */
 const { open, panel, height, asked } = useDock();
+const connection = useConnection();
 const windowSize = useWindowSize();
 const shownHeight = computed({
   get: () => clampHeight(height.value, windowSize.value.height),
@@ -89,7 +92,10 @@ function press(id: PanelId): void {
       class="min-h-0 overflow-hidden border-t border-line bg-surface focus-visible:-outline-offset-2"
       :style="{ height: `${shownHeight}px` }"
     >
-      <ErrorBoundary :key="panel"><component :is="shown.component" v-if="shown" /></ErrorBoundary>
+      <ErrorBoundary :key="panel">
+<NeedsCluster v-if="shown?.needsCluster && connection.snapshot" :title="shown.title" />
+<component :is="shown.component" v-else-if="shown" />
+</ErrorBoundary>
     </div>
   </section>
 </template>

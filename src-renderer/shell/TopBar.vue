@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Moon, Search, Sun } from '@lucide/vue';
+import { FileArchive, Moon, Search, Sun } from '@lucide/vue';
 import { computed } from 'vue';
 import { barColourOf } from '../connection/colour';
 import { useConnection } from '../connection/current';
@@ -33,7 +33,7 @@ const background = computed(() => {
     <button
       type="button"
       class="mx-auto flex h-7 min-w-28 shrink-8 items-center gap-2 rounded-md border border-line bg-surface px-2.5 text-sm text-ink-faint transition-colors duration-100 hover:border-line-strong hover:text-ink-muted"
-      :class="connection.remote ? 'w-[min(340px,22vw)]' : 'w-[min(340px,30vw)]'"
+      :class="connection.remote || connection.snapshot ? 'w-[min(340px,22vw)]' : 'w-[min(340px,30vw)]'"
       @click="emit('palette')"
     >
       <Search class="size-3.5 shrink-0" aria-hidden="true" />
@@ -41,6 +41,14 @@ const background = computed(() => {
       <kbd class="ml-auto">{{ shortcutText('Mod+K') }}</kbd>
     </button>
     <ConnectionGuards v-if="connection.remote" :remote="connection.remote" />
+    <p v-else-if="connection.snapshot" class="flex min-w-0 items-center gap-1.5 text-sm" role="status">
+      <span v-if="connection.snapshot.namespace" class="mr-1.5 max-w-48 truncate font-mono text-xs">
+        <span class="sr-only">{{ t('guards.namespace') }}</span>
+        {{ connection.snapshot.namespace }}
+      </span>
+      <FileArchive class="size-3.5 shrink-0" aria-hidden="true" />
+      <span class="shrink-0 font-semibold">{{ t('snapshots.badge') }}</span>
+    </p>
     <UiIconButton
       :icon="theme === 'dark' ? Sun : Moon"
       :label="theme === 'dark' ? t('shell.themeToLight') : t('shell.themeToDark')"

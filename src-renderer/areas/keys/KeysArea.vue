@@ -18,11 +18,13 @@ const connection = useConnection();
 const keys = useKeys();
 const past = usePast();
 const PastBar = defineAsyncComponent(() => import('./history/PastBar.vue'));
+const SnapshotBar = defineAsyncComponent(() => import('./snapshot/SnapshotBar.vue'));
 provideReadOnly(() => past.revision && t('history.past.readOnly', { revision: formatNumber(past.revision) }));
 </script>
 
 <template>
   <div v-if="connection.ref && keys.connection && keys.view" class="flex h-full flex-col">
+    <SnapshotBar v-if="connection.snapshot" :snapshot="connection.snapshot" />
     <PastBar
       v-if="past.revision !== null"
       :key="nameOf(connection.ref)"

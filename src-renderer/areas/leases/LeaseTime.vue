@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
+import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import { useLeases } from './store';
 import { holdCountdown } from './time/countdowns';
@@ -7,11 +8,13 @@ import { holdCountdown } from './time/countdowns';
 /** Counts down a lease of the shown connection, as `leaseTime` of `Area`. Renders nothing when there is no such lease. */
 const { lease } = defineProps<{ lease: string | null }>();
 const leases = useLeases();
+const shown = useConnection();
 const countdown = shallowRef<ReturnType<typeof holdCountdown> | null>(null);
 watch(
   [() => leases.connection, () => lease],
   ([connection, id], _, onCleanup) => {
-    countdown.value = connection && id !== null ? holdCountdown(connection, id) : null;
+    // In a snapshot no time passes.
+    countdown.value = connection && id !== null && !shown.snapshot ? holdCountdown(connection, id) : null;
     if (countdown.value) onCleanup(countdown.value.release);
   },
   { immediate: true },

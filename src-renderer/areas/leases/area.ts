@@ -9,7 +9,7 @@ import LeaseTime from './LeaseTime.vue';
 export const leasesArea: Area = {
   id: 'leases',
   always: renderless(announceFailedRenewals),
-  view: { place: 'rail', title: 'leases.title', icon: Timer, component: LeasesArea },
+  view: { place: 'rail', title: 'leases.title', icon: Timer, needsCluster: true, component: LeasesArea },
   leaseField: LeaseField,
   leaseTime: LeaseTime,
 };

@@ -4,5 +4,5 @@ import LogsPanel from './LogsPanel.vue';
 
 export const logsArea: Area = {
   id: 'logs',
-  panel: { title: 'shell.panel.logs', icon: ScrollText, component: LogsPanel },
+  panel: { title: 'shell.panel.logs', icon: ScrollText, needsCluster: true, component: LogsPanel },
 };

@@ -16,6 +16,7 @@ const kind = computed(
   () => areas.find(({ clusterKind }) => clusterKind?.kind === connection.kind)?.clusterKind,
 );
 const start = areas.find((area) => area.start)?.start;
+const snapshotView = areas.find((area) => area.ofSnapshot)?.ofSnapshot?.view;
 const notices = areas.flatMap(({ notice }) => notice ?? []);
 </script>
 
@@ -28,6 +29,7 @@ const notices = areas.flatMap(({ notice }) => notice ?? []);
       :kind="kind"
     />
     <ClusterView v-else-if="kind" :key="kind.kind" :kind="kind" />
+    <component :is="snapshotView" v-else-if="connection.snapshot" />
     <component :is="start" v-else-if="connection.ready" class="flex-1" />
     <p v-else class="m-auto text-ink-muted" role="status">{{ t('members.loading') }}</p>
   </div>

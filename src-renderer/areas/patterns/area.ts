@@ -11,7 +11,7 @@ export const patternsArea: Area = {
     place: 'rail',
     title: 'patterns.title',
     icon: Blocks,
-    component: defineAsyncComponent(() => import('./PatternsArea.vue')),
+    needsCluster: true, component: defineAsyncComponent(() => import('./PatternsArea.vue')),
   },
   always: renderless(registerPatternCommands),
   ofCluster: { belowRing: PlaygroundStrip },

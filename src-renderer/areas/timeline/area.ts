@@ -13,7 +13,7 @@ export const timelineArea: Area = {
   panel: {
     title: 'shell.panel.timeline',
     icon: ChartGantt,
-    component: defineAsyncComponent(() => import('./TimelinePanel.vue')),
+    needsCluster: true, component: defineAsyncComponent(() => import('./TimelinePanel.vue')),
   },
   onStage: { beside: defineAsyncComponent(() => import('./TimelineStage.vue')) },
 };

@@ -7,5 +7,5 @@ import WatchArea from './WatchArea.vue';
 export const watchArea: Area = {
   id: 'watch',
   always: renderless(useAlerts),
-  view: { place: 'rail', title: 'watch.title', icon: Eye, component: WatchArea },
+  view: { place: 'rail', title: 'watch.title', icon: Eye, needsCluster: true, component: WatchArea },
 };

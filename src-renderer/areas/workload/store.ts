@@ -34,7 +34,7 @@ export const useWorkload = defineStore('workload', () => {
     isUnderWay: computed(() => run.value !== null && run.value.phase.kind !== 'ended'),
     /** Whether there is a cluster that could take one. */
     isPossible: computed(
-      () => connection.ref !== null && (!connection.cluster || isRunning(connection.cluster)),
+      () => (connection.cluster ? isRunning(connection.cluster) : connection.remote !== null),
     ),
     asking,
     stop: () => on('stop', (to) => engine.workload.stop(to)),

@@ -59,6 +59,7 @@ export default {
   status: {
     label: 'Status',
     none: 'No cluster',
+    snapshot: 'A snapshot file, not a running cluster',
     up: '{up}/{total} up',
     upHint: 'Members that are known to be up, out of all members',
     unasked: '{n} unknown',

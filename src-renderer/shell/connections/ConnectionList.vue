@@ -27,9 +27,10 @@ const open = defineModel<boolean>('open', { required: true });
 const connection = useConnection();
 const remotes = useRemotes();
 const knownOf = useOverview();
-const menus = useAreas().flatMap(({ clusterKind }) =>
-  clusterKind ? [{ kind: clusterKind.kind, of: clusterKind.useMenu() }] : [],
-);
+const menus = useAreas().flatMap(({ clusterKind, ofSnapshot }) => [
+  ...(clusterKind ? [{ kind: clusterKind.kind, of: clusterKind.useMenu() }] : []),
+  ...(ofSnapshot ? [{ kind: 'snapshot', of: ofSnapshot.useMenu() }] : []),
+]);
 
 const search = ref('');
 const found = computed(() => {

@@ -143,6 +143,7 @@ const db = computed(() => {
         </StatusFigure>
       </template>
     </template>
+    <span v-else-if="connection.snapshot">{{ t('shell.status.snapshot') }}</span>
     <span v-else-if="connection.ready">{{ t('shell.status.none') }}</span>
     <span class="ml-auto flex items-center gap-3">
       <JournalStatus />

@@ -1,4 +1,5 @@
 import { Server, UserSearch } from '@lucide/vue';
+import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
 import { useAreas } from '../../../navigation/area';
 import { useKeys } from '../view/store';
@@ -7,6 +8,7 @@ import { isFolder, isKey, type KeyAction } from '../view/subject';
 /** The actions on who may use a key or a folder. Another area has their dialogs. */
 export function useKeyAccessActions(): readonly KeyAction[] {
   const keys = useKeys();
+  const connection = useConnection();
   const dialogs = useAreas().find(({ keyAccess }) => keyAccess)?.keyAccess;
   if (!dialogs) return [];
   return [
@@ -16,6 +18,7 @@ export function useKeyAccessActions(): readonly KeyAction[] {
       title: (subject) => t(isKey(subject) ? 'access.holders.ofKey' : 'access.holders.ofKeys'),
       command: t('access.holders.command'),
       icon: UserSearch,
+      applies: () => connection.snapshot === null,
       run: (subject) => keys.openDialog(dialogs.holders, { path: subject.path, isFolder: !isKey(subject) }),
     },
     {

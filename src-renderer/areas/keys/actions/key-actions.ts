@@ -23,6 +23,7 @@ import { defineAsyncComponent } from 'vue';
 import { t } from '../../../i18n/text';
 import { type Actions, useActions } from '../../../actions/use-actions';
 import { isSameConnection } from '../../../connection/choice';
+import { useConnection } from '../../../connection/current';
 import { toWriteIn, toWriteKey } from '../../../connection/needs';
 import { openPlace } from '../../../navigation/open-place';
 import { engine } from '../../../rpc/engine';
@@ -32,6 +33,7 @@ import type { MenuItem } from '../../../ui/overlays/menu';
 import { useCompareActions } from '../compare/compare-actions';
 import { useFileActions } from '../files/file-actions';
 import { useHistoryActions } from '../history/history-actions';
+import { useSnapshotKeyActions } from '../snapshot/snapshot-actions';
 import { useTxnActions } from '../txn/txn-actions';
 import { useFindActions } from '../search/queries/bookmarks';
 import { useKeyAccessActions } from './access-actions';
@@ -68,6 +70,7 @@ interface KeyActions extends Actions<KeySubject> {
 /** The actions on a key or a folder, wherever it is shown. */
 export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
   const keys = useKeys();
+  const shown = useConnection();
   const delimiters = () => keys.view?.delimiters.value ?? [];
 
   /** An action that exists only where its ability is available. */
@@ -185,6 +188,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       section: 'open',
       title: (subject) => t(isFolder(subject) ? 'keys.folder.watch' : 'keys.key.watch'),
       icon: Eye,
+      applies: () => shown.snapshot === null,
       run: (subject) => void watch(subject),
     },
     {
@@ -248,6 +252,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       applies: ({ kind }) => kind === 'folder',
       run: ({ path }) => void copyPrefix(path),
     },
+    ...useSnapshotKeyActions(),
     ...useHistoryActions(),
     ...useFileActions(),
     ...useCompareActions(),

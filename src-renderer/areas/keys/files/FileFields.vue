@@ -1,14 +1,18 @@
 <script setup lang="ts">
 import { FolderOpen } from '@lucide/vue';
 import { configFormats, importFormats } from '@shared/contract/key-formats';
+import { isSnapshotName } from '@shared/etcd/snapshot-name';
 import { computed, watch } from 'vue';
+import { askForSnapshot } from '../../../connection/snapshots';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
+import UiBanner from '../../../ui/UiBanner.vue';
 import UiDisclosure from '../../../ui/UiDisclosure.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatBytes, formatNumber } from '../../../words/format';
+import { useKeys } from '../view/store';
 import ConfigOptions from './ConfigOptions.vue';
 import { type ChosenFile, useFileChoice } from './file-choice';
 
@@ -31,6 +35,12 @@ const status = computed(() => {
     : holds;
 });
 
+const isSnapshot = computed(() => file.value !== null && isSnapshotName(file.value.name));
+function openInstead(): void {
+  useKeys().asking = null;
+  askForSnapshot();
+}
+
 function setFormat(name: string): void {
   format.value = importFormats.find((each) => each === name) ?? null;
 }
@@ -43,8 +53,13 @@ function setFormat(name: string): void {
       <p v-if="file" class="min-w-0 font-mono text-sm wrap-anywhere select-text">{{ file.name }}</p>
       <p v-if="size !== null" class="shrink-0 text-sm text-ink-faint">{{ formatBytes(size) }}</p>
     </div>
+    <UiBanner v-if="isSnapshot" tone="info" :title="t('snapshots.notImported')" :text="t('snapshots.notImportedText')">
+      <template #actions>
+        <UiButton size="sm" @click="openInstead">{{ t('snapshots.open.command') }}</UiButton>
+      </template>
+    </UiBanner>
     <UiField
-      v-if="file"
+      v-else-if="file"
       v-slot="{ id }"
       :label="t('transfer.formatLabel')"
       :error="isUnknown ? t('transfer.file.unknown') : null"
@@ -60,7 +75,7 @@ function setFormat(name: string): void {
     <UiDisclosure v-if="format && configFormats.includes(format)" :label="t('transfer.options.title')">
       <ConfigOptions v-model="options" :format="format" />
     </UiDisclosure>
-    <UiFailure v-if="error" :error="error" />
+    <UiFailure v-if="error && !isSnapshot" :error="error" />
     <p v-else-if="status" class="text-sm text-ink-muted" role="status">{{ status }}</p>
   </div>
 </template>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { FileUp } from '@lucide/vue';
+import { isSnapshotName } from '@shared/etcd/snapshot-name';
 import { computed, ref } from 'vue';
 import { useActions } from '../../../actions/use-actions';
 import { t } from '../../../i18n/text';
@@ -22,6 +23,8 @@ function onDragEnter({ dataTransfer }: DragEvent): void {
 function onDrop({ dataTransfer }: DragEvent): void {
   isOver.value = false;
   const [file, ...more] = dataTransfer?.files ?? [];
+  // The area of snapshots opens it, wherever it is dropped.
+  if (file && isSnapshotName(file.name)) return;
   const open = keys.view?.selection.value;
   const problem = refusal.value ?? (more.length > 0 ? t('transfer.drop.onlyOne') : null);
   if (problem !== null) showToast({ tone: 'warn', title: problem });
