@@ -90,7 +90,7 @@ followAddress();
           <div class="h-full min-h-64 overflow-hidden">
             <ErrorBoundary :key="shownArea">
               <NeedsCluster v-if="area?.needsCluster && connection.snapshot" :title="area.title" />
-<component :is="area.component" v-else-if="area" />
+              <component :is="area.component" v-else-if="area" />
             </ErrorBoundary>
           </div>
         </main>

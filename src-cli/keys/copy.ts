@@ -6,7 +6,7 @@ import { texts } from '../texts/index';
 import { type ExportOptions, exportTo } from './export';
 import { importFrom } from './import';
 import { readPlace } from './place';
-import { connectionSource } from './sources';
+import { connectionSource, readSource } from './sources';
 import { writeKeys, type WriteOptions } from './write';
 
 const words = texts.keys;
@@ -22,8 +22,8 @@ export const copy: Run<WriteOptions & ExportOptions> = (invocation) => {
   }
   if (to.revision) throw new CommandError('USAGE', words.pastTarget, words.pastTargetNext);
   if (from.kind === 'file') return importFrom(from.path, to, invocation);
-  return writeKeys(invocation, async (_, reach) => {
-    const { source } = await connectionSource(reach, from);
+  return writeKeys(invocation, async (engine, reach) => {
+    const source = await readSource(engine, reach, from, invocation);
     const { source: target, name } = await connectionSource(reach, to);
     const remove = options.prune ?? false;
     // A folder that is put back gets its leases back, too.

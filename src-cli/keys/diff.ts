@@ -10,7 +10,7 @@ import { inputFile } from './files';
 import { type PrefixPlace, readPlace } from './place';
 import { countsOf, DIFFERENCES, differencesIn, differingRows, makePlan, SIGNS } from './plan';
 import { type ShownValue, valueShower } from './shown-value';
-import { alignedFile, connectionSource, type FileOptions, fileSource } from './sources';
+import { alignedFile, type FileOptions, fileSource, readSource } from './sources';
 import { changedLines } from './value-lines';
 
 const words = texts.keys;
@@ -71,7 +71,7 @@ async function sourceOf(
   reach: Reach,
   invocation: Invocation<DiffOptions>,
 ): Promise<KeySource> {
-  if ('prefix' in side) return (await connectionSource(reach, side)).source;
+  if ('prefix' in side) return readSource(engine, reach, side, invocation);
   // Two files are compared by the whole names of their keys.
   if (!('prefix' in other)) return fileSource(engine, side, invocation);
   return alignedFile(engine, side, other.prefix, invocation);

@@ -10,8 +10,8 @@ import { CommandError, FINE } from '../frame/exit';
 import { texts } from '../texts/index';
 import { askYes, canAsk, engineFor } from '../frame/ask';
 import { outputFile } from './files';
-import { type PrefixPlace, prefixPlace } from './place';
-import { connectionSource, type FileOptions, formatAmong, formatOptionsOf } from './sources';
+import { exportedPlace, type PrefixPlace } from './place';
+import { type FileOptions, formatAmong, formatOptionsOf, readSource } from './sources';
 
 const words = texts.keys;
 
@@ -29,7 +29,7 @@ function formatOfName(path: string): ExportFormat {
 
 export const exportKeys: Run<ExportOptions> = (invocation) => {
   const { args, options } = invocation;
-  return exportTo(options.output ?? '-', prefixPlace(args[0] ?? '', options.revision), invocation);
+  return exportTo(options.output ?? '-', exportedPlace(args[0] ?? '', options.revision), invocation);
 };
 
 /** Writes a prefix to a file, or for `-` to stdout. */
@@ -44,7 +44,7 @@ export async function exportTo(
   const { count, bytes, masked, revision, only } = await withConnections(
     invocation,
     async (engine, reach) => {
-      const { source } = await connectionSource(reach, from);
+      const source = await readSource(engine, reach, from, invocation);
       const request = {
         ...(await decideSecrets(engine, source, invocation)),
         ...formatOptionsOf(options),

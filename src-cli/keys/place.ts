@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { fromText } from '@shared/bytes';
+import { isSnapshotName } from '@shared/etcd/snapshot-name';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
 
@@ -11,6 +12,8 @@ export interface PrefixPlace {
   readonly cluster: string | null;
   readonly prefix: Uint8Array;
   readonly revision?: string;
+  /** The path of a snapshot file that has the keys, in place of a cluster. */
+  readonly snapshot?: string;
 }
 
 interface FilePlace {
@@ -24,16 +27,35 @@ type Place = PrefixPlace | FilePlace;
 
 const LOOKS_LIKE_PATH = /^(?:-$|\.\.?[/\\]|[a-z]:\\(?!x[\da-f]{2}))/i;
 const EXTENSION = /\.(?:jsonl?|ya?ml|csv|env|properties|ewkv|txt|sh)$/i;
+const IN_SNAPSHOT = /^(.+?\.db):(.*)$/is;
 
-/** Reads `[CLUSTER:]PREFIX[@REVISION]` or a file's name. Refuses a prefix that is also the name of a file. */
+/** Reads `[CLUSTER:]PREFIX[@REVISION]`, `SNAPSHOT.db:PREFIX[@REVISION]` or a file's name. Refuses a prefix that is also the name of a file. */
 export function readPlace(typed: string, isFile = existsAsFile): Place {
   if (typed.startsWith('file:')) return { kind: 'file', path: typed.slice('file:'.length) };
+  const [, snapshot, inside] = IN_SNAPSHOT.exec(typed) ?? [];
+  if (snapshot !== undefined && isFile(snapshot)) {
+    const [, prefix = '', revision] = /^(.*?)(?:@(\d+))?$/s.exec(inside ?? '') ?? [];
+    return { ...prefixPlace(prefix, revision), snapshot };
+  }
   const [, cluster, prefix = '', revision] = /^(?:([^/:]*):)?(.*?)(?:@(\d+))?$/s.exec(typed) ?? [];
   if (LOOKS_LIKE_PATH.test(typed) || (cluster === undefined && EXTENSION.test(typed)))
     return { kind: 'file', path: typed };
+  if (cluster === undefined && isSnapshotName(typed) && isFile(typed)) throw snapshotAsFile(typed);
   if (cluster === undefined && isFile(typed))
     throw new CommandError('USAGE', words.ambiguous(typed), words.ambiguousNext(typed));
   return { ...prefixPlace(prefix, revision), cluster: cluster || null };
+}
+
+/** What `export` reads: a prefix as typed, or a snapshot file with or without one. */
+export function exportedPlace(typed: string, revision?: string): PrefixPlace {
+  const [, snapshot = typed, inside = ''] = IN_SNAPSHOT.exec(typed) ?? [];
+  if (!isSnapshotName(snapshot) || !existsAsFile(snapshot)) return prefixPlace(typed, revision);
+  return { ...prefixPlace(inside, revision), snapshot };
+}
+
+/** The refusal of a snapshot where a file of keys is expected. */
+export function snapshotAsFile(name: string): CommandError {
+  return new CommandError('USAGE', words.isSnapshot(name), words.isSnapshotNext(name));
 }
 
 /** A prefix in the cluster of the command's options. */

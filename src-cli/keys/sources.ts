@@ -1,6 +1,8 @@
+import { resolve } from 'node:path';
 import { startsWith, toText } from '@shared/bytes';
 import { configFormats, importFormats } from '@shared/contract/key-formats';
 import type { ConnectionSource, FileSource, KeyFile } from '@shared/contract/sources';
+import { isSnapshotName } from '@shared/etcd/snapshot-name';
 import type { EngineClient } from '../../src-main/control/client';
 import { refuseStopped } from '../clusters/choose-cluster';
 import type { ConnectionOptions } from '../clusters/connection-options';
@@ -8,7 +10,7 @@ import type { Reach } from '../clusters/with-connection';
 import type { Invocation } from '../frame/action';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
-import { type PrefixPlace, readPrefix } from './place';
+import { type PrefixPlace, readPrefix, snapshotAsFile } from './place';
 
 const words = texts.keys;
 
@@ -27,10 +29,27 @@ interface Named {
   readonly name: string;
 }
 
+/** The keys that a command reads. A snapshot stays open as long as the command is connected. */
+export async function readSource(
+  engine: EngineClient,
+  reach: Reach,
+  place: PrefixPlace,
+  { output, signal }: Invocation,
+): Promise<ConnectionSource> {
+  const { snapshot, prefix, revision } = place;
+  if (snapshot === undefined) return (await connectionSource(reach, place)).source;
+  output.progress(words.reading(snapshot));
+  const held = await (await engine.snapshots.hold({ path: resolve(snapshot) }, { signal })).next();
+  if (held.done) throw new Error('The snapshot was closed before it opened.');
+  return { kind: 'connection', connection: held.value, prefix, ...(revision && { revision }) };
+}
+
+/** A prefix of a running cluster. */
 export async function connectionSource(
   reach: Reach,
-  { cluster, prefix, revision }: PrefixPlace,
+  { cluster, prefix, revision, snapshot }: PrefixPlace,
 ): Promise<Named> {
+  if (snapshot !== undefined) throw new CommandError('USAGE', words.snapshotTarget(snapshot));
   const { connection, choice } = await reach(cluster);
   if (choice.cluster) refuseStopped(choice.cluster);
   return {
@@ -60,6 +79,7 @@ export async function fileSource(
   output.progress(words.reading(file.name));
   const format =
     formatAmong(importFormats, options) ?? (await engine.sources.recognise({ file }, { signal })).format;
+  if (!format && isSnapshotName(file.name)) throw snapshotAsFile(file.name);
   if (!format)
     throw new CommandError('FORMAT_UNKNOWN', words.unrecognised(file.name), words.formats(importFormats));
   return { kind: 'file', file, format, prefix: readPrefix(options.from ?? ''), ...formatOptionsOf(options) };

@@ -12,6 +12,7 @@ const NOTATION = `A and B are each a prefix or a file:
   /app/              a prefix in the cluster that the options name
   production:/app/   a prefix in a saved connection or a local cluster
   /app/@120          a prefix as it was at revision 120
+  backup.db:/app/    a prefix in a snapshot file, which is only read
   app.jsonl, -       a file, known by its extension, or standard input or output
   file:dump          any other file
   :app.json          any other prefix`;
@@ -21,7 +22,7 @@ export const keys = {
   help: {
     group: 'Keys:',
     export: 'write the keys of a prefix to a file',
-    prefix: 'the beginning of the keys; "" for all keys',
+    prefix: 'the beginning of the keys; "" for all keys; FILE.db:PREFIX for those of a snapshot',
     output: 'the file to write (default: standard output)',
     exportFormat: 'quorate, yaml, json, etcdctl-json, script or csv (default: by the extension, or quorate)',
     revision: 'read the keys as they were at this revision',
@@ -74,6 +75,9 @@ After an interruption, run the same command again. It writes only what is missin
   unrecognised: (name: string) => `The format of “${name}” was not recognised.`,
   ambiguous: (typed: string) => `“${typed}” could be a prefix or the file of that name.`,
   ambiguousNext: (typed: string) => `Write “:${typed}” for the prefix, or “file:${typed}” for the file.`,
+  isSnapshot: (name: string) => `“${name}” is a snapshot, not a file of keys.`,
+  isSnapshotNext: (name: string) => `Name a prefix in it, as in “quorate copy ${name}:/app/ /app/”.`,
+  snapshotTarget: (name: string) => `The snapshot “${name}” cannot be written.`,
   noFile: (path: string) => `There is no file “${path}”.`,
   isFolder: (path: string) => `“${path}” is a folder.`,
   nameAFile: 'Name a file, or “-” for a pipe.',

@@ -16,7 +16,11 @@ interface Needs extends CloneNeeds {
 /** Registers the area of snapshot files and clones. */
 export function snapshotsArea(needs: Needs, os: Implementer['snapshots']) {
   const { host, jobs, remotes, sources } = needs;
-  const snapshots = new SnapshotConnections({ launcher: host.launcher, remotes, transfers: sources.transfers });
+  const snapshots = new SnapshotConnections({
+    launcher: host.launcher,
+    remotes,
+    transfers: sources.transfers,
+  });
   const router = {
     open: os.open.handler(({ input }) => {
       const about = { name: input.upload?.name ?? basename(input.path) };

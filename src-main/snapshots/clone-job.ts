@@ -33,7 +33,9 @@ export function startClone(request: CloneRequest, needs: CloneNeeds, snapshots: 
       if ('path' in source) return cloneFile(withHome(source.path), request, needs, report);
       const { connection } = source;
       const path = connection.kind === 'remote' ? await snapshots.pathOf(connection.id) : null;
-      return path === null ? cloneRunning(connection, request, needs, report) : cloneFile(path, request, needs, report);
+      return path === null
+        ? cloneRunning(connection, request, needs, report)
+        : cloneFile(path, request, needs, report);
     },
   }).id;
 }
@@ -45,11 +47,18 @@ async function cloneFile(path: string, request: CloneRequest, needs: CloneNeeds,
   return { cluster: await needs.clusters.clone(order) };
 }
 
-async function cloneRunning(connection: ConnectionRef, request: CloneRequest, needs: CloneNeeds, report: Report) {
+async function cloneRunning(
+  connection: ConnectionRef,
+  request: CloneRequest,
+  needs: CloneNeeds,
+  report: Report,
+) {
   const { backups, clusters, connections, sources } = needs;
   const path = await sources.transfers.newPath();
   // During a rolling upgrade the data has the oldest version.
-  const [version = null] = versionsOf(connections.members(connection).state.value, false).toSorted(compareMinors);
+  const [version = null] = versionsOf(connections.members(connection).state.value, false).toSorted(
+    compareMinors,
+  );
   const file = async () => {
     report.step('saving', {});
     await backups.saveSnapshot(connection, path, report);

@@ -39,7 +39,10 @@ export class SnapshotConnections implements Disposable {
   constructor(private readonly needs: Needs) {}
 
   /** See `snapshots.open` of the contract. Returns the ID of the connection. */
-  open({ path, upload, origin }: OpenRequest, { signal, progress }: JobReport<'openSnapshot'>): Promise<string> {
+  open(
+    { path, upload, origin }: OpenRequest,
+    { signal, progress }: JobReport<'openSnapshot'>,
+  ): Promise<string> {
     const { launcher, remotes, transfers } = this.needs;
     return this.#withParts(async (parts) => {
       if (upload) {
@@ -55,8 +58,11 @@ export class SnapshotConnections implements Disposable {
         await this.#all.release(parts);
         return known[0];
       }
-      const onProgress = (fraction: number) => progress({ done: Math.round(fraction * file.size), total: file.size, unit: 'bytes' });
-      const { endpoint, facts, ended } = parts.add(await openSnapshot(launcher, file.path, { signal, onProgress }));
+      const onProgress = (fraction: number) =>
+        progress({ done: Math.round(fraction * file.size), total: file.size, unit: 'bytes' });
+      const { endpoint, facts, ended } = parts.add(
+        await openSnapshot(launcher, file.path, { signal, onProgress }),
+      );
       const { id } = parts.add(
         remotes.openSnapshot(endpoint, {
           name: upload?.name ?? basename(file.path),
@@ -85,7 +91,9 @@ export class SnapshotConnections implements Disposable {
     const { launcher, remotes } = this.needs;
     return this.#withParts(async (parts) => {
       const { endpoint } = parts.add(await openSnapshot(launcher, withHome(path), options));
-      const { id } = parts.add(remotes.open({ endpoints: [endpoint], tls: null, user: null, access: 'read-only' }));
+      const { id } = parts.add(
+        remotes.open({ endpoints: [endpoint], tls: null, user: null, access: 'read-only' }),
+      );
       return { id, dispose: () => this.#all.release(parts) };
     });
   }
@@ -94,7 +102,8 @@ export class SnapshotConnections implements Disposable {
   async pathOf(id: string): Promise<string | null> {
     const file = this.#opened.get(id)?.file;
     if (!file) return null;
-    if (!isDeepStrictEqual(await stateOf(file.path), file)) throw new Failure('SNAPSHOT_CHANGED', { path: file.path });
+    if (!isDeepStrictEqual(await stateOf(file.path), file))
+      throw new Failure('SNAPSHOT_CHANGED', { path: file.path });
     return file.path;
   }
 

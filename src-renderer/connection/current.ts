@@ -95,7 +95,9 @@ export const useConnection = defineStore('connection', () => {
   );
 
   const lastCluster = shallowRef<ConnectionRef | null>(null);
-  watch(current, (now) => now && now.kind !== 'snapshot' && (lastCluster.value = now.ref), { immediate: true });
+  watch(current, (now) => now && now.kind !== 'snapshot' && (lastCluster.value = now.ref), {
+    immediate: true,
+  });
 
   /** Shows this connection, now or as soon as it is known. */
   function select(ref: ConnectionRef): void {

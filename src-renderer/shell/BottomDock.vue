@@ -93,9 +93,9 @@ function press(id: PanelId): void {
       :style="{ height: `${shownHeight}px` }"
     >
       <ErrorBoundary :key="panel">
-<NeedsCluster v-if="shown?.needsCluster && connection.snapshot" :title="shown.title" />
-<component :is="shown.component" v-else-if="shown" />
-</ErrorBoundary>
+        <NeedsCluster v-if="shown?.needsCluster && connection.snapshot" :title="shown.title" />
+        <component :is="shown.component" v-else-if="shown" />
+      </ErrorBoundary>
     </div>
   </section>
 </template>

@@ -28,8 +28,8 @@ interface Restored {
   /** A cluster with another token has another ID, so that members of before can never take part in it. */
   readonly token: string;
   readonly dataFolder: string;
-  /** How many revisions the file is behind the start of the cluster that it replaces. */
-  readonly behind: bigint;
+  /** How many revisions the file is behind the start of the cluster that it replaces; null keeps its revisions. */
+  readonly behind: bigint | null;
 }
 
 /** The tool's file, the version of the etcd that it belongs to, and what ends its runs. */
@@ -84,7 +84,7 @@ export class SnapshotTool {
       `--initial-cluster=${node.name}=${peerUrl(node)}`,
       `--initial-cluster-token=${token}`,
       ...(hasChecksum(size) ? [] : ['--skip-hash-check']),
-      ...(this.raises ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
+      ...(this.raises && behind !== null ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
     ).catch((cause: unknown) => {
       if (!(cause instanceof RunError)) throw cause;
       if (SAYS_DISK_FULL.test(cause.message)) throw new Failure('DISK_FULL', { path: dataFolder }, { cause });

@@ -8,7 +8,8 @@ export const accessArea: Area = {
     place: 'rail',
     title: 'access.title',
     icon: UsersRound,
-    needsCluster: true, component: defineAsyncComponent(() => import('./AccessArea.vue')),
+    needsCluster: true,
+    component: defineAsyncComponent(() => import('./AccessArea.vue')),
   },
   keyAccess: {
     holders: defineAsyncComponent(() => import('./dialogs/HoldersDialog.vue')),

@@ -10,7 +10,11 @@ import { useSites } from './state/sites';
 export function registerPatternCommands(): void {
   const connection = useConnection();
   const sites = useSites();
-  const common = { group: t('patterns.title'), searchOnly: true, enabled: () => connection.ref !== null && !connection.snapshot };
+  const common = {
+    group: t('patterns.title'),
+    searchOnly: true,
+    enabled: () => connection.ref !== null && !connection.snapshot,
+  };
   registerCommands([
     ...patternNames.map((pattern) => ({
       ...common,

@@ -32,7 +32,9 @@ const namespace = original ? namespaceOf(original) : '';
 const taken = all.connections.map((each) => each.name);
 const name = ref(cloneName(originalName, taken));
 const mistake = computed(() =>
-  v.is(createCluster.entries.name, name.value) ? null : t('snapshots.clone.badName', { max: MAX_NAME_LENGTH }),
+  v.is(createCluster.entries.name, name.value)
+    ? null
+    : t('snapshots.clone.badName', { max: MAX_NAME_LENGTH }),
 );
 const size = ref('1');
 const sizes = ['1', '3', '5'].map((value) => ({ value, label: value }));
@@ -50,7 +52,11 @@ function submit(): Promise<void> {
     if (ended.status.state !== 'done') return;
     showToast({ tone: 'ok', title: titleOf(ended) });
     if (isClosed()) return;
-    openPlace({ area: 'members', connection: { kind: 'local', cluster: ended.status.result.cluster }, parts: {} });
+    openPlace({
+      area: 'members',
+      connection: { kind: 'local', cluster: ended.status.result.cluster },
+      parts: {},
+    });
     emit('close');
   });
 }
@@ -68,10 +74,14 @@ function submit(): Promise<void> {
         <UiTextInput v-bind="field" v-model="name" />
       </UiField>
       <div class="flex flex-col items-start gap-1">
-        <span class="text-sm font-medium text-ink-muted" aria-hidden="true">{{ t('snapshots.clone.size') }}</span>
+        <span class="text-sm font-medium text-ink-muted" aria-hidden="true">{{
+          t('snapshots.clone.size')
+        }}</span>
         <UiSegmented v-model="size" :label="t('snapshots.clone.size')" :options="sizes" />
       </div>
-      <p v-if="namespace" class="text-sm wrap-anywhere">{{ t('snapshots.clone.namespace', { namespace }) }}</p>
+      <p v-if="namespace" class="text-sm wrap-anywhere">
+        {{ t('snapshots.clone.namespace', { namespace }) }}
+      </p>
       <p class="text-sm text-ink-muted">{{ t('snapshots.clone.auth') }}</p>
       <JobProgress v-if="job" :job="job" />
       <UiFailure v-if="error" :error="error" />

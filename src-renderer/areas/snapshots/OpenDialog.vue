@@ -58,11 +58,23 @@ async function choose(): Promise<void> {
       <UiFailure v-if="error" :error="error" />
     </form>
     <template #footer>
-      <UiButton v-if="!engineInfo?.canPickFiles" class="mr-auto" :icon="Upload" :disabled="busy" @click="choose">
+      <UiButton
+        v-if="!engineInfo?.canPickFiles"
+        class="mr-auto"
+        :icon="Upload"
+        :disabled="busy"
+        @click="choose"
+      >
         {{ t('snapshots.open.upload') }}
       </UiButton>
       <UiButton @click="emit('close')">{{ t('ui.cancel') }}</UiButton>
-      <UiButton variant="primary" type="submit" :form="form" :busy="busy" :disabled="!busy && path.trim() === ''">
+      <UiButton
+        variant="primary"
+        type="submit"
+        :form="form"
+        :busy="busy"
+        :disabled="!busy && path.trim() === ''"
+      >
         {{ t('snapshots.open.submit') }}
       </UiButton>
     </template>

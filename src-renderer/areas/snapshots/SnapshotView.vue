@@ -21,12 +21,18 @@ const usage = useAreas().find(({ id }) => id === 'usage')?.storageSection;
     <header class="flex flex-wrap items-center gap-2">
       <FileArchive class="size-4 shrink-0 text-ink-muted" aria-hidden="true" />
       <h2 class="mr-auto min-w-0 text-lg font-semibold wrap-anywhere">{{ shown.name }}</h2>
-      <UiButton variant="primary" :icon="KeyRound" @click="openArea('keys')">{{ t('snapshots.showKeys') }}</UiButton>
-      <UiButton :icon="CopyPlus" @click="actions.run('clone', shown)">{{ t('snapshots.clone.action') }}</UiButton>
+      <UiButton variant="primary" :icon="KeyRound" @click="openArea('keys')">{{
+        t('snapshots.showKeys')
+      }}</UiButton>
+      <UiButton :icon="CopyPlus" @click="actions.run('clone', shown)">{{
+        t('snapshots.clone.action')
+      }}</UiButton>
       <UiButton :icon="X" @click="actions.run('close', shown)">{{ t('snapshots.close') }}</UiButton>
     </header>
     <section :aria-label="t('snapshots.facts.label')">
-      <dl class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 rounded-md border border-line bg-surface p-3 text-sm">
+      <dl
+        class="grid grid-cols-[auto_1fr] gap-x-4 gap-y-1 rounded-md border border-line bg-surface p-3 text-sm"
+      >
         <template v-for="{ label, value } in factsOf(shown.snapshot)" :key="label">
           <dt class="text-ink-muted">{{ label }}</dt>
           <dd class="wrap-anywhere select-text">{{ value }}</dd>

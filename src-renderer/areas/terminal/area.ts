@@ -7,7 +7,12 @@ import TerminalPanel from './TerminalPanel.vue';
 
 export const terminalArea: Area = {
   id: 'terminal',
-  panel: { title: 'shell.panel.terminal', icon: SquareTerminal, needsCluster: true, component: TerminalPanel },
+  panel: {
+    title: 'shell.panel.terminal',
+    icon: SquareTerminal,
+    needsCluster: true,
+    component: TerminalPanel,
+  },
   always: renderless(() =>
     provideTerminals({
       type: (connection, text) => useTerminals().type(connection, text),

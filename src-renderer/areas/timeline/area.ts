@@ -13,7 +13,8 @@ export const timelineArea: Area = {
   panel: {
     title: 'shell.panel.timeline',
     icon: ChartGantt,
-    needsCluster: true, component: defineAsyncComponent(() => import('./TimelinePanel.vue')),
+    needsCluster: true,
+    component: defineAsyncComponent(() => import('./TimelinePanel.vue')),
   },
   onStage: { beside: defineAsyncComponent(() => import('./TimelineStage.vue')) },
 };

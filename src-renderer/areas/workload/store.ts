@@ -33,8 +33,8 @@ export const useWorkload = defineStore('workload', () => {
     run,
     isUnderWay: computed(() => run.value !== null && run.value.phase.kind !== 'ended'),
     /** Whether there is a cluster that could take one. */
-    isPossible: computed(
-      () => (connection.cluster ? isRunning(connection.cluster) : connection.remote !== null),
+    isPossible: computed(() =>
+      connection.cluster ? isRunning(connection.cluster) : connection.remote !== null,
     ),
     asking,
     stop: () => on('stop', (to) => engine.workload.stop(to)),

@@ -45,7 +45,7 @@ export default {
   },
   RESTORE_TOOL_UNUSABLE: {
     what: 'Quorate needs {path} to restore data, but cannot use it: {reason}.',
-    next: 'Put the one from etcd {version} there. Or stop the cluster and choose “Change etcd…” in its menu.',
+    next: 'Put the one from etcd {version} there. Or stop the cluster and choose “Upgrade etcd…” in its menu.',
   },
   SNAPSHOT_UNUSABLE: {
     what: '{path} is not a snapshot of etcd, or it is damaged.',
@@ -54,7 +54,7 @@ export default {
   },
   SNAPSHOT_OF_OTHER_VERSION: {
     what: '{path} is a snapshot of etcd {written}, and this cluster has etcd {version}. Quorate restores a snapshot only into its own minor version or the next one, as with an update.',
-    next: 'Create a cluster with etcd {written} and restore the snapshot there. “Change etcd…” can then update that cluster, one minor version at a time.',
+    next: 'Create a cluster with etcd {written} and restore the snapshot there. “Upgrade etcd…” can then update that cluster, one minor version at a time.',
   },
   SNAPSHOT_NEEDS_ROOM: {
     what: 'Restoring {path} needs {neededMiB} MiB in {folder}, but only {freeMiB} MiB are free. Nothing was changed.',
@@ -93,6 +93,7 @@ export default {
     'write-bookmarks': 'The system refused to write the bookmarks: {path}.',
     'write-jobs': 'The system refused to write the jobs: {path}.',
     'write-schemas': 'The system refused to write the protobuf schemas: {path}.',
+    'write-backups': 'The system refused to write the list of backups: {path}.',
     'write-settings': 'The system refused to write the settings: {path}.',
     'install-package': 'The system refused to install a package: {path}.',
     next: 'Check who owns the file or folder and its permissions.',

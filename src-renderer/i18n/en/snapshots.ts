@@ -4,7 +4,8 @@ export default {
   readOnly: 'A snapshot cannot be changed.',
   badge: 'Snapshot, read-only',
   needsCluster: 'A snapshot is a file, not a running cluster',
-  needsClusterText: '{name} holds keys and their history. To use “{area}” with its data, clone it to a local cluster.',
+  needsClusterText:
+    '{name} holds keys and their history. To use “{area}” with its data, clone it to a local cluster.',
   showKeys: 'Show keys',
   close: 'Close',
   closeCommand: 'Close this snapshot',
@@ -62,7 +63,8 @@ export default {
     title: { restore: 'Restore from {name}', compare: 'Compare {name} with a cluster' },
     text: {
       restore: 'You review every change before it is written. No key is deleted.',
-      compare: 'Shows what would make the cluster equal to the snapshot. Nothing is written until you apply it.',
+      compare:
+        'Shows what would make the cluster equal to the snapshot. Nothing is written until you apply it.',
     },
     cluster: 'Cluster',
     noCluster: 'Add a connection or create a local cluster first.',

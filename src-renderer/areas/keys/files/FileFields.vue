@@ -53,7 +53,12 @@ function setFormat(name: string): void {
       <p v-if="file" class="min-w-0 font-mono text-sm wrap-anywhere select-text">{{ file.name }}</p>
       <p v-if="size !== null" class="shrink-0 text-sm text-ink-faint">{{ formatBytes(size) }}</p>
     </div>
-    <UiBanner v-if="isSnapshot" tone="info" :title="t('snapshots.notImported')" :text="t('snapshots.notImportedText')">
+    <UiBanner
+      v-if="isSnapshot"
+      tone="info"
+      :title="t('snapshots.notImported')"
+      :text="t('snapshots.notImportedText')"
+    >
       <template #actions>
         <UiButton size="sm" @click="openInstead">{{ t('snapshots.open.command') }}</UiButton>
       </template>

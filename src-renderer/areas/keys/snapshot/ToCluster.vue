@@ -55,7 +55,10 @@ function submit(): void {
   if (!place.value || !cluster.value) return;
   const target = { connection: cluster.value.ref, prefix: place.value.target };
   open.value = false;
-  openReview({ title, request: { kind, source: sourceAt(place.value.source), target, remove: kind === 'compare' } });
+  openReview({
+    title,
+    request: { kind, source: sourceAt(place.value.source), target, remove: kind === 'compare' },
+  });
 }
 </script>
 

@@ -17,7 +17,13 @@ test.each([
   ['', '/app/', 'key', '/a', null],
   ['', '/app/', 'folder', '/other/', null],
   ['/other/', '/app/', 'key', 'a', null],
-])('from the namespace "%s" to "%s", the %s "%s" keeps its place in etcd', (from, to, kind, path, expected) => {
-  const found = samePlace({ path: bytes(path), isFolder: kind === 'folder' }, { from: bytes(from), to: bytes(to) });
-  expect(found && [toText(found.source), toText(found.target)]).toEqual(expected);
-});
+])(
+  'from the namespace "%s" to "%s", the %s "%s" keeps its place in etcd',
+  (from, to, kind, path, expected) => {
+    const found = samePlace(
+      { path: bytes(path), isFolder: kind === 'folder' },
+      { from: bytes(from), to: bytes(to) },
+    );
+    expect(found && [toText(found.source), toText(found.target)]).toEqual(expected);
+  },
+);

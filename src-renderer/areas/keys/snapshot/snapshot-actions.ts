@@ -20,7 +20,9 @@ export function useSnapshotKeyActions(): readonly KeyAction[] {
     section: 'history',
     applies: () => connection.snapshot !== null,
     disabledReason: () =>
-      connection.connections.some(({ kind }) => kind !== 'snapshot') ? null : t('snapshots.bringBack.noCluster'),
+      connection.connections.some(({ kind }) => kind !== 'snapshot')
+        ? null
+        : t('snapshots.bringBack.noCluster'),
   } as const;
   return [
     {
