@@ -116,6 +116,7 @@ export async function connect(
     secrets,
     user: user === null ? null : { name: user, password: password ?? '' },
     ...(roundTripMs !== undefined && { roundTripMs }),
+    ...(saved?.metricsUrls && { metricsUrls: saved.metricsUrls }),
   };
   const opened = await (await engine.connections.open({ spec, ...(saved && { like: saved.id }) })).next();
   if (opened.done) throw new Error('The connection ended before it opened.');

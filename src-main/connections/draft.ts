@@ -15,14 +15,14 @@ interface ReadDraft {
 
 export function readDraft(draft: ConnectionDraft): ReadDraft {
   const { name, colour, endpoints, user, tls, roundTripMs, access, namespace, route } = withFullPaths(draft);
-  const { password, secrets = {} } = draft;
+  const { password, secrets = {}, metricsUrls = [] } = draft;
   const used = secretNamesOf(draft);
   const typed = only(
     secrets,
     used.filter((each) => secrets[each] !== ''),
   );
   const keptNames = used.filter((each) => !(each in secrets));
-  const settings = { name, colour, endpoints, user, tls, roundTripMs, access, namespace, route };
+  const settings = { ...{ name, colour, endpoints, user, tls, roundTripMs, access, namespace, route }, ...(metricsUrls.length > 0 && { metricsUrls }) };
   if (user === null) return { settings, typed, keptNames };
   if (password === null) return { settings, typed, keptNames: [...keptNames, passwordName(user)] };
   return { settings, typed: { ...typed, [passwordName(user)]: password }, keptNames };

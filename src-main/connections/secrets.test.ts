@@ -40,7 +40,7 @@ const proxied = { ...alice, route, secrets: { [proxyPassword]: 'open sesame', un
 it('a connection of the second format stays direct and writable, and keeps its password', async () => {
   copyFileSync(join(__dirname, 'samples', 'connections-v2.json'), join(folder, 'connections.json'));
   await open().save(null, alice);
-  expect(JSON.parse(onDisk())).toMatchObject({ version: 3 });
+  expect(JSON.parse(onDisk())).toMatchObject({ version: 4 });
   const remotes = open();
   const [old] = remotes.state.value.connections;
   expect(old).toMatchObject({ ...usualSettings, name: 'Production', roundTripMs: 5000, hasPassword: true });

@@ -20,6 +20,8 @@ export interface MemberMetrics extends Pick<Finding, 'memberId' | 'name' | 'endp
 export interface Round {
   /** When it began, in milliseconds since 1970. */
   readonly at: number;
+  /** In hex; null when no member tells it. */
+  readonly clusterId: string | null;
   readonly members: readonly MemberMetrics[];
 }
 
@@ -38,7 +40,7 @@ const KEEP_EVERY_MS = 90_000;
 /** Scrapes the members of one connection when it is asked to, and keeps a few earlier scrapes. */
 export class Scraper implements Disposable {
   readonly #source: ScrapeSource;
-  readonly #round = new LiveValue<Round>({ at: 0, members: [] });
+  readonly #round = new LiveValue<Round>({ at: 0, clusterId: null, members: [] });
   readonly #ended = new AbortController();
   /** By member ID. */
   #kept = new Map<string | null, readonly Scrape[]>();
@@ -72,13 +74,15 @@ export class Scraper implements Disposable {
       if (rows.some(({ status, failure }) => !status && !failure))
         await waitAtMost(source.refresh(), client.limitMs(LIMIT_MS));
       const at = Date.now();
-      const findings = await scrapeMembers(source.state.value, this.#source.addresses(), (address) =>
+      const state = source.state.value;
+      const clusterId = state.rows.find(({ failure }) => !failure)?.status?.clusterId ?? null;
+      const findings = await scrapeMembers(state, this.#source.addresses(), (address) =>
         fetchScrape(address, client.reach, client.limitMs(LIMIT_MS), this.#ended.signal),
       );
       const members = findings.map((finding) => this.#withEarlier(finding));
       this.#kept = new Map(members.map((member) => [member.memberId, this.#toKeep(member)]));
-      this.#round.value = { at, members };
-      return { at, members };
+      this.#round.value = { at, clusterId, members };
+      return this.#round.value;
     } finally {
       void listening.dispose();
     }

@@ -144,3 +144,10 @@ export function sharedStart(some: string, other: string): number {
   while (at < some.length && at < other.length && some[at] === other[at]) at++;
   return at;
 }
+
+const twoFigures = numberFormat({ maximumSignificantDigits: 2 });
+
+/** A measured amount, such as a rate: `0.033`, `2.5`, `1,204`. */
+export function formatAmount(value: number): string {
+  return value < 10 ? twoFigures(value) : grouped(Math.round(value));
+}

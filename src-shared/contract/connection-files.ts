@@ -17,6 +17,7 @@ export const connectionSettings = v.pick(remoteConnection, [
   'access',
   'namespace',
   'route',
+  'metricsUrls',
 ]);
 export type ConnectionSettings = v.InferOutput<typeof connectionSettings>;
 

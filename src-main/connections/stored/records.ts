@@ -35,6 +35,7 @@ export function unsavedRecord(id: string, spec: ConnectionSpec): ConnectionRecor
     access: spec.access ?? (spec.tls?.preset ? PRESET_START.access : 'read-write'),
     namespace: spec.namespace ?? '',
     route: spec.route ?? { kind: 'direct' },
+    ...(spec.metricsUrls && { metricsUrls: spec.metricsUrls }),
   };
 }
 
@@ -66,6 +67,9 @@ const recordV1 = v.object({
 /** A connection as the second format had it: direct, writable, and with one secret. */
 const recordV2 = v.object({ ...recordV1.entries, colour: v.picklist([...lastingColours, 'cyan']) });
 
+/** A connection as the third format had it, whose metrics were always at its endpoints. */
+const recordV3 = v.omit(connectionRecord, ['metricsUrls']);
+
 /** `connections.json`. To change it, see `FileFormat`. */
 export const connectionsFormat: FileFormat<StoredConnections> = FileFormat.first(
   v.object({ connections: v.array(recordV1) }),
@@ -76,7 +80,7 @@ export const connectionsFormat: FileFormat<StoredConnections> = FileFormat.first
       colour: colour === 'gold' ? ('cyan' as const) : colour,
     })),
   }))
-  .next(v.object({ connections: v.array(connectionRecord) }), ({ connections }) => ({
+  .next(v.object({ connections: v.array(recordV3) }), ({ connections }) => ({
     connections: connections.map(({ password, ...rest }): ConnectionRecord => ({
       ...rest,
       access: 'read-write',
@@ -84,4 +88,7 @@ export const connectionsFormat: FileFormat<StoredConnections> = FileFormat.first
       route: { kind: 'direct' },
       secrets: rest.user === null || password === null ? {} : { [passwordName(rest.user)]: password },
     })),
+  }))
+  .next(v.object({ connections: v.array(connectionRecord) }), ({ connections }) => ({
+    connections: connections.map((each) => (each.tls.preset ? { ...each, metricsUrls: [PRESET_START.metricsUrl] } : each)),
   }));

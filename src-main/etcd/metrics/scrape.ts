@@ -9,6 +9,7 @@ const VALUES = [
   'etcd_mvcc_db_total_size_in_bytes',
   'etcd_mvcc_db_total_size_in_use_in_bytes',
   'etcd_network_active_peers',
+  'etcd_network_peer_sent_failures_total',
   'etcd_server_has_leader',
   'etcd_server_id',
   'etcd_server_is_leader',
@@ -22,6 +23,8 @@ const VALUES = [
   'os_fd_limit',
   'os_fd_used',
   'process_cpu_seconds_total',
+  'process_max_fds',
+  'process_open_fds',
   'process_resident_memory_bytes',
   'process_start_time_seconds',
 ] as const;

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ROUND_TRIP_MS } from '@shared/contract/connections';
+import { PRESET_START } from '@shared/contract/kubernetes-presets';
 import { computed, ref, watchEffect } from 'vue';
 import { t } from '../../i18n/text';
 import UiField from '../../ui/form/UiField.vue';
@@ -22,7 +23,8 @@ watchEffect(() => {
   const ofTls = form.route.preset
     ? form.serverName !== '' || form.skipVerify || 'serverName' in errors
     : usesTls(form);
-  isOpen.value ||= ofTls || form.namespace !== '' || form.roundTripMs !== ROUND_TRIP_MS.usual;
+  const ofMetrics = form.metricsUrls !== (form.route.preset ? PRESET_START.metricsUrl : '');
+  isOpen.value ||= ofTls || ofMetrics || form.namespace !== '' || form.roundTripMs !== ROUND_TRIP_MS.usual;
 });
 
 const namespaceHint = computed(() =>
@@ -71,6 +73,21 @@ const namespaceHint = computed(() =>
           suffix="ms"
           :model-value="form.roundTripMs"
           @update:model-value="(roundTripMs) => emit('change', { roundTripMs })"
+        />
+      </UiField>
+      <UiField
+        v-slot="field"
+        class="col-span-2"
+        :label="t('connections.form.metrics')"
+        :hint="t('connections.form.metricsHint')"
+        :error="errors.metricsUrls"
+      >
+        <UiTextInput
+          v-bind="field"
+          mono
+          :placeholder="t('connections.form.metricsPlaceholder')"
+          :model-value="form.metricsUrls"
+          @update:model-value="(metricsUrls) => emit('change', { metricsUrls })"
         />
       </UiField>
     </div>

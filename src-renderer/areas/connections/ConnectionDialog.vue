@@ -8,6 +8,7 @@ import { computed, nextTick, ref, shallowRef, toRefs, useId, watch } from 'vue';
 import { failureText } from '../../i18n/failure-text';
 import { t } from '../../i18n/text';
 import UnfinishedJobs from '../../jobs/UnfinishedJobs.vue';
+import { openClusterTab } from '../../navigation/cluster-tab';
 import { openArea } from '../../navigation/shown-area';
 import { askBeforeLeaving } from '../../ui/form/unsaved';
 import { showToast } from '../../ui/overlays/toast';
@@ -191,7 +192,9 @@ async function save(then: 'save' | 'connect'): Promise<void> {
     showToast({ tone: 'ok', title: t('connections.form.saved', { name: draft.name }) });
     return;
   }
-  if (!signsIn) openArea('members');
+  // A connection that was edited from a tab returns to it.
+  if (!connection) openClusterTab('overview');
+  else if (!signsIn) openArea('members');
 }
 
 function discard(): void {

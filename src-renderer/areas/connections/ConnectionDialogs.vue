@@ -13,7 +13,8 @@ import RouteQuestions from './RouteQuestions.vue';
 import { useConnection } from '../../connection/current';
 import { useRemotes, type Question } from '../../connection/remotes';
 import { t } from '../../i18n/text';
-import { openArea, shownArea } from '../../navigation/shown-area';
+import { openClusterTab } from '../../navigation/cluster-tab';
+import { shownArea } from '../../navigation/shown-area';
 import { provideRemedies } from '../../ui/remedy';
 
 /** The dialogs and commands for connections, mounted once per window whatever area is shown. */
@@ -44,7 +45,7 @@ provideRemedies((failure) => {
       run: () => (remotes.asking = { about: 'signIn', id: remote.id }),
     };
   if (remote && failure.code === 'DIFFERENT_CLUSTERS' && shownArea.value !== 'members')
-    return { label: t('connections.remote.clusters.show'), run: () => openArea('members') };
+    return { label: t('connections.remote.clusters.show'), run: () => openClusterTab('overview') };
   return null;
 });
 const isOpen = (about: Question['about']) => ({

@@ -26,7 +26,13 @@ function changeRoute(part: Partial<RouteForm>): void {
 }
 function chooseRoute(chosen: string): void {
   const kind = KINDS.find((each) => each === chosen);
-  if (kind) changeRoute({ kind, preset: null, sudoAgreed: false });
+  // Without the node's SSH, that address would lead to this computer.
+  const dropsMetrics = form.route.preset !== null && form.metricsUrls === PRESET_START.metricsUrl;
+  if (kind)
+    emit('change', {
+      route: { ...form.route, kind, preset: null, sudoAgreed: false },
+      ...(dropsMetrics && { metricsUrls: '' }),
+    });
   else if (!form.route.preset)
     emit('change', {
       route: {
@@ -35,6 +41,7 @@ function chooseRoute(chosen: string): void {
         preset: 'kubeadm',
       },
       endpoints: form.endpoints.trim() || PRESET_START.endpoint,
+      metricsUrls: form.metricsUrls.trim() || PRESET_START.metricsUrl,
     });
 }
 

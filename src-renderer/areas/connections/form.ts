@@ -57,6 +57,8 @@ export interface ConnectionForm {
   /** null while the field is empty. */
   readonly roundTripMs: TypedNumber;
   readonly namespace: string;
+  /** Separated by commas or spaces; '' for the endpoints. */
+  readonly metricsUrls: string;
   /** The connection as it is saved; null for a new one. */
   readonly saved: RemoteConnection | null;
 }
@@ -85,6 +87,7 @@ export function emptyForm(colour: ConnectionColour, endpoints: readonly string[]
     skipVerify: false,
     roundTripMs: ROUND_TRIP_MS.usual,
     namespace: '',
+    metricsUrls: '',
     saved: null,
   };
 }
@@ -105,6 +108,7 @@ export function formOfSettings(settings: ConnectionSettings): ConnectionForm {
     skipVerify: tls.skipVerify,
     roundTripMs,
     namespace,
+    metricsUrls: settings.metricsUrls?.join(', ') ?? '',
   };
 }
 
@@ -137,6 +141,7 @@ export function withPasted(form: ConnectionForm, pasted: PastedConnection): Conn
     ...(endpoints ? { ...emptyForm(colour), name, keptFor, access, route, namespace, saved } : form),
     ...tls,
     ...(endpoints && { endpoints: endpoints.join('\n') }),
+    ...(route.preset && { metricsUrls: form.metricsUrls }),
     ...(user !== undefined && { user, password: password ?? '' }),
   };
   const isElsewhere = form.isElsewhere ?? (leadElsewhere(form, endpoints ?? []) || trustsOthers(form, next));
@@ -167,6 +172,11 @@ export function problemsOf(form: ConnectionForm): FormProblems {
     problems.endpoints = { key: `connections.endpoint.${key}`, named: { endpoint } };
   } else if (form.route.preset && !read.endpoints.every(anySecure))
     problems.endpoints = { key: 'routes.problem.presetTls', named: {} };
+  const metrics = readMetricsUrls(form);
+  if ('problem' in metrics) {
+    const { key, endpoint } = metrics.problem;
+    problems.metricsUrls = key === 'user' ? { key: 'connections.form.metricsUser', named: {} } : { key: `connections.endpoint.${key}`, named: { endpoint } };
+  }
   if (!v.is(connectionNamespace, form.namespace))
     problems.namespace = { key: 'connections.form.namespaceInvalid', named: {} };
   if (form.user.trim() === '' && form.password !== '')
@@ -182,6 +192,12 @@ export function problemsOf(form: ConnectionForm): FormProblems {
     problems.roundTripMs = { key: 'connections.form.roundTripInvalid', named };
   }
   return problems;
+}
+
+/** An address may be typed with the path that a scraper's settings have. */
+function readMetricsUrls({ metricsUrls }: ConnectionForm): ReturnType<typeof readEndpoints> {
+  const typed = splitEndpoints(metricsUrls).map((each) => each.replace(/^(https?:\/\/[^/]+|[^/]+)\/metrics\/?$/i, '$1'));
+  return typed.length === 0 ? { endpoints: [] } : readEndpoints(typed.join(' '), 'http');
 }
 
 /** The scheme of endpoints that were typed without one: that of the others, and TLS if its files are given. */
@@ -226,6 +242,8 @@ export function draftOf(form: ConnectionForm, nameless = ''): ConnectionDraft | 
   const route = routeOf(form.route);
   if (Object.keys(problemsOf(form)).length > 0 || !('endpoints' in read) || !route) return null;
   const user = filled(form.user);
+  const metrics = readMetricsUrls(form);
+  const metricsUrls = 'endpoints' in metrics ? [...metrics.endpoints] : [];
   const typed = secretsOf(form).filter((secret) => secret.typed !== '');
   return {
     name: form.name.trim() || nameless,
@@ -238,6 +256,7 @@ export function draftOf(form: ConnectionForm, nameless = ''): ConnectionDraft | 
     tls: tlsOf(form),
     roundTripMs: numberIn(form.roundTripMs) ?? ROUND_TRIP_MS.usual,
     namespace: form.namespace,
+    ...(metricsUrls.length > 0 && { metricsUrls }),
     ...(typed.length > 0 && { secrets: Object.fromEntries(typed.map((each) => [each.name, each.typed])) }),
     // The hint of the password names them.
     ...(passwordRecipients(form).length > 0 && { sendSavedPassword: true }),
@@ -300,5 +319,5 @@ export function isChanged(base: ConnectionForm, typed: Partial<ConnectionForm>):
 
 /** Whether a change affects something that a test checked. */
 export function isTested(part: Partial<ConnectionForm>): boolean {
-  return Object.keys(part).some((field) => !['name', 'colour', 'access'].includes(field));
+  return Object.keys(part).some((field) => !['name', 'colour', 'access', 'metricsUrls'].includes(field));
 }

@@ -5,7 +5,7 @@ import { type ListColumns, useColumns } from '../../lists/columns';
 import type { CopiedCell } from '../../lists/copies';
 import type { Column } from '../../ui/list/columns';
 import { formatClockMs, formatMicros } from '../../words/format';
-import { wordsOf } from './words';
+import { wordsOf } from '../../words/happening';
 
 export const momentColumns = ['time', 'after', 'node', 'what', 'line'] as const;
 export type MomentColumn = (typeof momentColumns)[number];

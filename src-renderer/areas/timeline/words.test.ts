@@ -3,7 +3,7 @@ import type { Fact } from '@shared/contract/stories';
 import { expect, it } from 'vitest';
 import { originText } from './replay/origin';
 import { sentenceOf } from './story/sentences';
-import { wordsOf } from './words';
+import { wordsOf } from '../../words/happening';
 
 it.each<[text: string, what: Happening]>([
   ['stands for election in term 3', { kind: 'became', role: 'candidate', term: '3' }],

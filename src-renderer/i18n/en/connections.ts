@@ -67,6 +67,10 @@ export default {
     namespaceChanged:
       'With another namespace, the bookmarks, watches and undo history of this connection start anew.',
     namespaceInvalid: 'Type at most 1,000 characters. Write a backslash twice.',
+    metrics: 'Metrics addresses',
+    metricsPlaceholder: 'same as the endpoints',
+    metricsHint: 'For members with --listen-metrics-urls, such as http://127.0.0.1:2381. Separate several with commas.',
+    metricsUser: 'Leave out the user and password. They are never sent to a metrics address.',
     roundTrip: 'Slowest round trip',
     roundTripHint: 'Raise it for very slow networks.',
     roundTripInvalid: 'Type a whole number from {min} to {max} ms.',

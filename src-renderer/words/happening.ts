@@ -1,8 +1,8 @@
 import type { Happening, Moment } from '@shared/contract/moments';
-import { t, type TextKey } from '../../i18n/text';
-import { faultText } from '../../words/faults';
-import { formatNumber } from '../../words/format';
-import { playgroundText } from '../../words/playground';
+import { t, type TextKey } from '../i18n/text';
+import { faultText } from './faults';
+import { formatNumber } from './format';
+import { playgroundText } from './playground';
 
 /** What happened to a node, as the rest of a sentence that begins with its name. */
 export function wordsOf({ node, what, line }: Pick<Moment, 'node' | 'what' | 'line'>): string {
