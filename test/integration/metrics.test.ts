@@ -86,7 +86,7 @@ it('reads metrics with mutual TLS through SSH, and sends no password to a metric
     answer.writeHead(401).end();
   });
   const tls = { ...noTls, ca, certificate: client.certificate, key: client.key };
-  const draft = draftOf([endpoint], { tls, route: host.route(), user: 'alice', password: 'wonder land', metricsUrls: [other] });
+  const draft = draftOf([endpoint], { tls, route: host.route, user: 'alice', password: 'wonder land', metricsUrls: [other] });
   const scrape = await scraping(draft, host);
   expect(Object.values(outcomes(await scrape()))).toEqual(['read']);
   expect(seen.map((headers) => Object.keys(headers).sort())).toEqual([['accept', 'accept-encoding', 'connection', 'host']]);

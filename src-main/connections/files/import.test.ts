@@ -143,6 +143,11 @@ describe('an export', () => {
     });
   });
 
+  it('brings the metrics addresses back', async () => {
+    const metricsUrls = ['http://prod:2381'];
+    expect((await imported(exported({ ...prod, metricsUrls }))).drafts).toMatchObject([{ metricsUrls }]);
+  });
+
   it('comes back at least as careful as a new connection', async () => {
     const local = { ...prod, endpoints: ['http://localhost:1'] };
     const { drafts } = await imported(exported(prod, { ...prod, access: 'read-only' }, local));

@@ -238,3 +238,17 @@ describe('the route of a connection', () => {
     });
   });
 });
+
+describe('the metrics addresses', () => {
+  it.each([
+    ['', undefined],
+    ['a:2381, https://b:2381/metrics', ['http://a:2381', 'https://b:2381']],
+  ])('are read from “%s”', (metricsUrls, read) => {
+    expect(draftOf({ ...filled, metricsUrls })).toHaveProperty('name');
+    expect(draftOf({ ...filled, metricsUrls })?.metricsUrls).toEqual(read);
+  });
+
+  it.each(['http://a', 'http://a:2381/health', 'http://root:secret@a:2381'])('refuse %s', (metricsUrls) => {
+    expect(problemsOf({ ...filled, metricsUrls })).toHaveProperty('metricsUrls');
+  });
+});
