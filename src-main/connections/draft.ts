@@ -22,7 +22,10 @@ export function readDraft(draft: ConnectionDraft): ReadDraft {
     used.filter((each) => secrets[each] !== ''),
   );
   const keptNames = used.filter((each) => !(each in secrets));
-  const settings = { ...{ name, colour, endpoints, user, tls, roundTripMs, access, namespace, route }, ...(metricsUrls.length > 0 && { metricsUrls }) };
+  const settings = {
+    ...{ name, colour, endpoints, user, tls, roundTripMs, access, namespace, route },
+    ...(metricsUrls.length > 0 && { metricsUrls }),
+  };
   if (user === null) return { settings, typed, keptNames };
   if (password === null) return { settings, typed, keptNames: [...keptNames, passwordName(user)] };
   return { settings, typed: { ...typed, [passwordName(user)]: password }, keptNames };

@@ -330,7 +330,7 @@ it('connections that an older app saved are there in full, and stay so when one 
     colour: each.colour === 'gold' ? 'cyan' : each.colour,
     roundTripMs: 2000,
   }));
-  expect(JSON.parse(onDisk())).toEqual({ version: 3, connections });
+  expect(JSON.parse(onDisk())).toEqual({ version: 4, connections });
   await remotes.dispose();
 });
 

@@ -23,10 +23,39 @@ const cpu = (seconds: number, started = 1) => [
 ];
 
 it.each<[string, Step[], number[]]>([
-  ['a missed scrape', [[10, null], [15, cpu(15)], [20, cpu(20)]], [NaN, NaN, 1]],
-  ['a restart', [[10, cpu(900, 2)], [15, cpu(905, 2)]], [NaN, 1]],
-  ['a counter that fell', [[10, cpu(1)], [15, cpu(6)]], [NaN, 1]],
-  ['a sleep of the computer', [[600, cpu(600)], [605, cpu(605)]], [NaN, NaN, 1]],
+  [
+    'a missed scrape',
+    [
+      [10, null],
+      [15, cpu(15)],
+      [20, cpu(20)],
+    ],
+    [NaN, NaN, 1],
+  ],
+  [
+    'a restart',
+    [
+      [10, cpu(900, 2)],
+      [15, cpu(905, 2)],
+    ],
+    [NaN, 1],
+  ],
+  [
+    'a counter that fell',
+    [
+      [10, cpu(1)],
+      [15, cpu(6)],
+    ],
+    [NaN, 1],
+  ],
+  [
+    'a sleep of the computer',
+    [
+      [600, cpu(600)],
+      [605, cpu(605)],
+    ],
+    [NaN, NaN, 1],
+  ],
 ])('%s is a gap', (_, steps, after) => {
   expect(valuesOf(historyOf([[0, cpu(0)], [5, cpu(5)], ...steps]), 'cpu')).toEqual([NaN, 1, ...after]);
 });
@@ -38,13 +67,26 @@ it('keeps an hour', () => {
 });
 
 it('keeps its times in order when the clock is set back', () => {
-  const history = historyOf([[0, cpu(0)], [30, cpu(30)], [60, cpu(60)], [20, cpu(90)]]);
+  const history = historyOf([
+    [0, cpu(0)],
+    [30, cpu(30)],
+    [60, cpu(60)],
+    [20, cpu(90)],
+  ]);
   expect(history.times).toEqual([0, 19_999, 20_000]);
   expect(valuesOf(history, 'cpu')).toEqual([NaN, NaN, NaN]);
 });
 
 it('marks an election, but not the leader that it finds', () => {
-  const leads = (changes: number) => ['etcd_server_is_leader 1', `etcd_server_leader_changes_seen_total ${changes}`];
-  const { elections } = historyOf([[0, leads(3)], [5, leads(3)], [10, leads(4)], [15, leads(4)]]);
+  const leads = (changes: number) => [
+    'etcd_server_is_leader 1',
+    `etcd_server_leader_changes_seen_total ${changes}`,
+  ];
+  const { elections } = historyOf([
+    [0, leads(3)],
+    [5, leads(3)],
+    [10, leads(4)],
+    [15, leads(4)],
+  ]);
   expect(elections).toEqual([{ kind: 'election', at: 10_000, node: 'n1' }]);
 });

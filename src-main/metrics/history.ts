@@ -78,7 +78,9 @@ export class History {
   }
 
   #noteLeader(at: number, members: readonly MemberMetrics[]): void {
-    const [leader, rival] = members.filter(({ latest }) => latest && valueOf(latest, 'etcd_server_is_leader') === 1);
+    const [leader, rival] = members.filter(
+      ({ latest }) => latest && valueOf(latest, 'etcd_server_is_leader') === 1,
+    );
     if (!leader?.latest || rival) return;
     const before = this.#before.get(keyOf(leader));
     // A leader that restarted in between was elected again, too.

@@ -10,7 +10,8 @@ export function marksOf(moments: readonly Moment[], from: number): MetricsMark[]
   return moments
     .slice(moments.findLastIndex(({ at }) => at / 1000 < from) + 1)
     .flatMap(({ at, node, what }): MetricsMark[] => {
-      if (what.kind === 'became' && what.role === 'leader') return [{ kind: 'election', at: at / 1000, node }];
+      if (what.kind === 'became' && what.role === 'leader')
+        return [{ kind: 'election', at: at / 1000, node }];
       return FAULTS.has(what.kind) ? [{ kind: 'fault', at: at / 1000, node, what }] : [];
     })
     .slice(-MAX_MARKS);

@@ -40,7 +40,9 @@ export async function scrapeMembers(
     answers.set(address, answer);
 
   const found = rows.map((row) => {
-    const listed = list?.find(({ node, clientUrls }) => node === row.name || clientUrls.includes(row.endpoint));
+    const listed = list?.find(
+      ({ node, clientUrls }) => node === row.name || clientUrls.includes(row.endpoint),
+    );
     const memberId = idOf(row) ?? scrapeIn(answers.get(row.endpoint))?.memberId ?? listed?.memberId ?? null;
     const name = list?.find((each) => each.memberId === memberId)?.name ?? row.name;
     return { memberId, name, endpoint: row.endpoint, row };

@@ -34,6 +34,8 @@ export interface ScrapeSource {
 
 /** The limit of one scrape on a link without delay. Milliseconds. */
 const LIMIT_MS = 3000;
+/** How long to wait for the status of a member that hangs, once another has answered. Milliseconds. */
+const HUNG_MS = 1000;
 /** The least time between the earlier scrapes that are kept. Milliseconds. */
 const KEEP_EVERY_MS = 90_000;
 
@@ -70,9 +72,13 @@ export class Scraper implements Disposable {
     // The members of a remote cluster are known only while somebody listens.
     const listening = source.state.onChange(() => undefined);
     try {
-      const { rows } = source.state.value;
-      if (rows.some(({ status, failure }) => !status && !failure))
-        await waitAtMost(source.refresh(), client.limitMs(LIMIT_MS));
+      const hasAnswered = () =>
+        source.state.value.rows.map(({ status, failure }) => Boolean(status ?? failure));
+      if (hasAnswered().includes(false)) {
+        const asked = source.refresh();
+        await waitAtMost(asked, HUNG_MS);
+        if (!hasAnswered().includes(true)) await waitAtMost(asked, client.limitMs(LIMIT_MS));
+      }
       const at = Date.now();
       const state = source.state.value;
       const clusterId = state.rows.find(({ failure }) => !failure)?.status?.clusterId ?? null;

@@ -4,7 +4,14 @@ import type { MemberMetrics } from './scraper';
 import { verdictOf } from './verdicts';
 
 function member(name: string, lines: readonly string[]): MemberMetrics {
-  return { memberId: name, name, endpoint: null, latest: scrapeAt(60, lines), earlier: [scrapeAt(0)], problem: null };
+  return {
+    memberId: name,
+    name,
+    endpoint: null,
+    latest: scrapeAt(60, lines),
+    earlier: [scrapeAt(0)],
+    problem: null,
+  };
 }
 
 /** That many syncs, all between half of `bound` and `bound`. */
@@ -24,7 +31,10 @@ it.each([
 it('does not judge a disk by a few samples', () => {
   const slow = member('n2', syncs(99, 2.048));
   expect(verdictOf('logSync', [slow])).toEqual({ kind: 'few', samples: 99, needed: 100 });
-  expect(verdictOf('logSync', [member('n1', syncs(100, 0.002)), slow])).toMatchObject({ member: 'n1', unjudged: ['n2'] });
+  expect(verdictOf('logSync', [member('n1', syncs(100, 0.002)), slow])).toMatchObject({
+    member: 'n1',
+    unjudged: ['n2'],
+  });
 });
 
 it.each([

@@ -76,11 +76,16 @@ export function verdictOf(chart: ChartName, members: readonly MemberMetrics[]): 
   const measured = members.flatMap((member) => {
     const { latest, earlier } = member;
     if (!latest) return [];
-    const found = measure(earlier.find(({ at }) => latest.at - at <= METRICS_TIMES.verdict) ?? latest, latest);
+    const found = measure(
+      earlier.find(({ at }) => latest.at - at <= METRICS_TIMES.verdict) ?? latest,
+      latest,
+    );
     return found ? [{ ...found, member }] : [];
   });
   if (measured.length === 0) return { kind: 'unreported' };
-  const judged = measured.filter(({ samples }) => samples >= needed).sort((one, other) => other.value - one.value);
+  const judged = measured
+    .filter(({ samples }) => samples >= needed)
+    .sort((one, other) => other.value - one.value);
   const [worst] = judged;
   if (!worst) return { kind: 'few', samples: Math.max(...measured.map(({ samples }) => samples)), needed };
   const level = exceeded(worst.value, limits);

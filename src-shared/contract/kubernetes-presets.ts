@@ -1,7 +1,11 @@
 import type { ConnectionAccess, KubernetesKind } from './connections';
 
 /** What a connection with a preset starts with. Each kind serves etcd and its metrics on the loopback address of a control plane node. */
-export const PRESET_START: { readonly endpoint: string; readonly metricsUrl: string; readonly access: ConnectionAccess } = {
+export const PRESET_START: {
+  readonly endpoint: string;
+  readonly metricsUrl: string;
+  readonly access: ConnectionAccess;
+} = {
   endpoint: 'https://127.0.0.1:2379',
   metricsUrl: 'http://127.0.0.1:2381',
   access: 'read-only',

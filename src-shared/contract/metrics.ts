@@ -6,7 +6,7 @@ import { live } from './base/procedures';
 import { moment } from './moments';
 
 /** Why a member has no metrics. */
-const metricsProblem = v.variant('kind', [
+export const metricsProblem = v.variant('kind', [
   v.object({ kind: v.literal('failed'), address: v.string(), failure: failureValue }),
   /** The address answered with this HTTP status. */
   v.object({ kind: v.literal('status'), address: v.string(), status: v.number() }),

@@ -24,8 +24,12 @@ it('the Metrics tab tells a local cluster’s figures, verdicts, faults and elec
   await view.createWithOneClick();
   const { leader } = await view.untilLed(3);
   await new Keyboard(page).command('Show metrics');
-  await region('Log sync').getByText(/^Too few samples to judge/).waitFor();
-  await region('Database size').getByText(/^Enough room/).waitFor();
+  await region('Log sync')
+    .getByText(/^Too few samples to judge/)
+    .waitFor();
+  await region('Database size')
+    .getByText(/^Enough room/)
+    .waitFor();
   await region('Memory').locator('canvas').waitFor();
   expect(await region('Memory').getByRole('listitem').filter({ hasText: /\d MB/ }).count()).toBe(3);
 
@@ -35,28 +39,40 @@ it('the Metrics tab tells a local cluster’s figures, verdicts, faults and elec
   await page.getByText(`${leader}: The node does not run.`).waitFor();
   await region('Memory').getByRole('listitem').filter({ hasText: leader }).getByText('none').waitFor();
   await region('Elections and faults').getByText(`${leader} was killed`).waitFor();
-  await region('Elections and faults').getByText(new RegExp(`^(?!${leader})n\\d won an election`)).first().waitFor();
+  await region('Elections and faults')
+    .getByText(new RegExp(`^(?!${leader})n\\d won an election`))
+    .first()
+    .waitFor();
 });
 
-it('a cluster whose endpoint has no metrics says so, until its metrics address is set', { tags: ['long'] }, async () => {
-  const { page } = app;
-  const [http, metrics] = await freePorts(2);
-  const cluster = kept(await startCluster({ size: 1 }));
-  // As k3s does, this keeps the client port for gRPC.
-  await cluster.node('n1').kill();
-  cluster.node('n1').start([`--listen-client-http-urls=http://127.0.0.1:${http}`, `--listen-metrics-urls=http://127.0.0.1:${metrics}`]);
-  const connections = new ConnectionView(page);
-  await connections.openNew();
-  await connections.type({ Endpoints: cluster.endpoints.join() });
-  await connections.saveAndConnect();
-  await connections.member('n1', 'Leader').waitFor();
-  await page.getByRole('tab', { name: 'Metrics' }).click();
-  const notice = page.getByRole('alert').filter({ hasText: 'No metrics' });
-  await notice.getByRole('button', { name: 'Edit connection…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByText('Advanced').click();
-  await dialog.getByLabel('Metrics addresses').fill(`127.0.0.1:${metrics}/metrics`);
-  await dialog.getByRole('button', { name: /^Save/ }).click();
-  await region('Peer round trip').getByText('A single member has no peers.').waitFor();
-  expect(await notice.count()).toBe(0);
-});
+it(
+  'a cluster whose endpoint has no metrics says so, until its metrics address is set',
+  { tags: ['long'] },
+  async () => {
+    const { page } = app;
+    const [http, metrics] = await freePorts(2);
+    const cluster = kept(await startCluster({ size: 1 }));
+    // As k3s does, this keeps the client port for gRPC.
+    await cluster.node('n1').kill();
+    cluster
+      .node('n1')
+      .start([
+        `--listen-client-http-urls=http://127.0.0.1:${http}`,
+        `--listen-metrics-urls=http://127.0.0.1:${metrics}`,
+      ]);
+    const connections = new ConnectionView(page);
+    await connections.openNew();
+    await connections.type({ Endpoints: cluster.endpoints.join() });
+    await connections.saveAndConnect();
+    await connections.member('n1', 'Leader').waitFor();
+    await page.getByRole('tab', { name: 'Metrics' }).click();
+    const notice = page.getByRole('alert').filter({ hasText: 'No metrics' });
+    await notice.getByRole('button', { name: 'Edit connection…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('Advanced').click();
+    await dialog.getByLabel('Metrics addresses').fill(`127.0.0.1:${metrics}/metrics`);
+    await dialog.getByRole('button', { name: /^Save/ }).click();
+    await region('Peer round trip').getByText('A single member has no peers.').waitFor();
+    expect(await notice.count()).toBe(0);
+  },
+);

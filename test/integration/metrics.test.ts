@@ -43,30 +43,35 @@ async function serving(listener: RequestListener): Promise<string> {
 const outcomes = (members: readonly MemberMetrics[]) =>
   Object.fromEntries(members.map(({ name, latest, problem }) => [name, problem?.kind ?? (latest && 'read')]));
 
-it.each(scenarioEtcds())('reads every figure of etcd $version, and none across a restart', async ({ folder }) => {
-  const cluster = kept(await startCluster({ folder, size: 1 }));
-  const scrape = await scraping(draftOf(cluster.endpoints));
-  const latest = async () => (await scrape())[0]?.latest;
-  await cluster.etcdctl(['put', 'a', '1']);
-  const first = await until('a scrape', latest);
-  await cluster.etcdctl(['put', 'a', '2']);
-  await until('all figures but the round trip', async () => {
-    const figures = figuresOf(first, await until('a scrape', latest));
-    return FIGURES.every((name) => name === 'peerRoundTrip' || typeof figures[name] === 'number');
-  });
+it.each(scenarioEtcds())(
+  'reads every figure of etcd $version, and none across a restart',
+  async ({ folder }) => {
+    const cluster = kept(await startCluster({ folder, size: 1 }));
+    const scrape = await scraping(draftOf(cluster.endpoints));
+    const latest = async () => (await scrape())[0]?.latest;
+    await cluster.etcdctl(['put', 'a', '1']);
+    const first = await until('a scrape', latest);
+    await cluster.etcdctl(['put', 'a', '2']);
+    await until('all figures but the round trip', async () => {
+      const figures = figuresOf(first, await until('a scrape', latest));
+      return FIGURES.every((name) => name === 'peerRoundTrip' || typeof figures[name] === 'number');
+    });
 
-  await cluster.node('n1').kill();
-  expect((await scrape())[0]?.problem).toMatchObject({ failure: { code: 'ENDPOINT_UNREACHABLE' } });
-  cluster.node('n1').start();
-  expect(figuresOf(first, await until('a scrape', latest))).toEqual({});
-  expect((await scrape())[0]?.earlier.map(({ at }) => at)).not.toContain(first.at);
-});
+    await cluster.node('n1').kill();
+    expect((await scrape())[0]?.problem).toMatchObject({ failure: { code: 'ENDPOINT_UNREACHABLE' } });
+    cluster.node('n1').start();
+    expect(figuresOf(first, await until('a scrape', latest))).toEqual({});
+    expect((await scrape())[0]?.earlier.map(({ at }) => at)).not.toContain(first.at);
+  },
+);
 
 it('gives the figures of a metrics address to the member that serves them, and to no other', async () => {
   const stranger = kept(await startCluster({ size: 1 }));
   const [n1, n2, n3] = await freePorts(3).then((ports) => ports.map((port) => `http://127.0.0.1:${port}`));
   const urls = [n1, n2, n3];
-  const cluster = kept(await startCluster({ size: 3, flags: () => [`--listen-metrics-urls=${urls.shift()}`] }));
+  const cluster = kept(
+    await startCluster({ size: 3, flags: () => [`--listen-metrics-urls=${urls.shift()}`] }),
+  );
   const metricsUrls = [n2 ?? '', ...stranger.endpoints];
   const scrape = await scraping(draftOf([cluster.node('n1').clientUrl], { metricsUrls }));
   const members = await until('all are listed', () => scrape().then((all) => all.length === 3 && all));
@@ -86,19 +91,40 @@ it('reads metrics with mutual TLS through SSH, and sends no password to a metric
     answer.writeHead(401).end();
   });
   const tls = { ...noTls, ca, certificate: client.certificate, key: client.key };
-  const draft = draftOf([endpoint], { tls, route: host.route, user: 'alice', password: 'wonder land', metricsUrls: [other] });
+  const draft = draftOf([endpoint], {
+    tls,
+    route: host.route,
+    user: 'alice',
+    password: 'wonder land',
+    metricsUrls: [other],
+  });
   const scrape = await scraping(draft, host);
   expect(Object.values(outcomes(await scrape()))).toEqual(['read']);
-  expect(seen.map((headers) => Object.keys(headers).sort())).toEqual([['accept', 'accept-encoding', 'connection', 'host']]);
+  expect(seen.map((headers) => Object.keys(headers).sort())).toEqual([
+    ['accept', 'accept-encoding', 'connection', 'host'],
+  ]);
 });
 
 it.each<[string, RequestListener, object]>([
   ['has no such page', (_, answer) => answer.writeHead(404).end(), { kind: 'status', status: 404 }],
-  ['redirects', (_, answer) => answer.writeHead(302, { location: '/other' }).end(), { kind: 'status', status: 302 }],
+  [
+    'redirects',
+    (_, answer) => answer.writeHead(302, { location: '/other' }).end(),
+    { kind: 'status', status: 302 },
+  ],
   ['is another program', (_, answer) => answer.end('go_goroutines 8\n'), { kind: 'not-metrics' }],
   ['does not speak HTTP', ({ socket }) => socket.end('SSH-2.0\r\n'), { kind: 'not-metrics' }],
-  ['stops in the middle', (_, answer) => answer.write('etcd_server_id{server_id="a1"} 1\n'), { kind: 'failed' }],
+  [
+    'stops in the middle',
+    (_, answer) => answer.write('etcd_server_id{server_id="a1"} 1\n'),
+    { kind: 'failed' },
+  ],
 ])('says why there are no metrics when the server %s', async (_, listener, problem) => {
-  const fetched = await fetchScrape(await serving(listener), { security: plainSecurity }, 1000, new AbortController().signal);
+  const fetched = await fetchScrape(
+    await serving(listener),
+    { security: plainSecurity },
+    1000,
+    new AbortController().signal,
+  );
   expect(fetched).toMatchObject({ problem });
 });

@@ -90,5 +90,7 @@ export const connectionsFormat: FileFormat<StoredConnections> = FileFormat.first
     })),
   }))
   .next(v.object({ connections: v.array(connectionRecord) }), ({ connections }) => ({
-    connections: connections.map((each) => (each.tls.preset ? { ...each, metricsUrls: [PRESET_START.metricsUrl] } : each)),
+    connections: connections.map((each) =>
+      each.tls.preset ? { ...each, metricsUrls: [PRESET_START.metricsUrl] } : each,
+    ),
   }));

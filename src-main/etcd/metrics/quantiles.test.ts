@@ -26,7 +26,11 @@ it.each([
 });
 
 it('a quantile beyond the last bound says so', () => {
-  expect(quantile(0.99, earlier, syncs(5, [10, 20, 30, 40, 45]), SYNC)).toEqual({ value: 0.008, isAbove: true, samples: 5 });
+  expect(quantile(0.99, earlier, syncs(5, [10, 20, 30, 40, 45]), SYNC)).toEqual({
+    value: 0.008,
+    isAbove: true,
+    samples: 5,
+  });
 });
 
 it.each([

@@ -2,7 +2,10 @@ import { readScrape, type Scrape } from './scrape';
 
 /** A scrape at a time in seconds, with these lines. */
 export function scrapeAt(seconds: number, lines: readonly string[] = [], memberId = 'a1'): Scrape {
-  const scrape = readScrape([`etcd_server_id{server_id="${memberId}"} 1`, ...lines].join('\n'), seconds * 1000);
+  const scrape = readScrape(
+    [`etcd_server_id{server_id="${memberId}"} 1`, ...lines].join('\n'),
+    seconds * 1000,
+  );
   if (!scrape) throw new Error('The lines are no scrape');
   return scrape;
 }

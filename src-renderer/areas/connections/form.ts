@@ -175,7 +175,10 @@ export function problemsOf(form: ConnectionForm): FormProblems {
   const metrics = readMetricsUrls(form);
   if ('problem' in metrics) {
     const { key, endpoint } = metrics.problem;
-    problems.metricsUrls = key === 'user' ? { key: 'connections.form.metricsUser', named: {} } : { key: `connections.endpoint.${key}`, named: { endpoint } };
+    problems.metricsUrls =
+      key === 'user'
+        ? { key: 'connections.form.metricsUser', named: {} }
+        : { key: `connections.endpoint.${key}`, named: { endpoint } };
   }
   if (!v.is(connectionNamespace, form.namespace))
     problems.namespace = { key: 'connections.form.namespaceInvalid', named: {} };
@@ -196,7 +199,9 @@ export function problemsOf(form: ConnectionForm): FormProblems {
 
 /** An address may be typed with the path that a scraper's settings have. */
 function readMetricsUrls({ metricsUrls }: ConnectionForm): ReturnType<typeof readEndpoints> {
-  const typed = splitEndpoints(metricsUrls).map((each) => each.replace(/^(https?:\/\/[^/]+|[^/]+)\/metrics\/?$/i, '$1'));
+  const typed = splitEndpoints(metricsUrls).map((each) =>
+    each.replace(/^(https?:\/\/[^/]+|[^/]+)\/metrics\/?$/i, '$1'),
+  );
   return typed.length === 0 ? { endpoints: [] } : readEndpoints(typed.join(' '), 'http');
 }
 

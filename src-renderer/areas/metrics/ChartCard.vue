@@ -65,10 +65,15 @@ const figures = computed(() => {
 </script>
 
 <template>
-  <section :aria-label="title" class="flex min-w-0 flex-col gap-1.5 rounded-md border border-line bg-surface p-3">
+  <section
+    :aria-label="title"
+    class="flex min-w-0 flex-col gap-1.5 rounded-md border border-line bg-surface p-3"
+  >
     <header class="flex items-baseline justify-between gap-2">
       <h3 class="shrink-0 text-sm font-semibold">{{ title }}</h3>
-      <span class="truncate text-xs text-ink-muted">{{ pointedTime ?? t(`metrics.chart.${name}.about`) }}</span>
+      <span class="truncate text-xs text-ink-muted">{{
+        pointedTime ?? t(`metrics.chart.${name}.about`)
+      }}</span>
     </header>
     <p class="flex min-h-9 gap-1.5 text-sm">
       <component :is="tone.icon" class="mt-0.5 size-3.5 shrink-0" :class="tone.ink" aria-hidden="true" />

@@ -37,7 +37,9 @@ function edit(): void {
     :title="isAll ? t('metrics.missing.all') : t('metrics.missing.some', { members: namesOf(missing) })"
   >
     <p v-for="reason in reasons" :key="reason" class="break-words">{{ reason }}</p>
-    <p class="text-ink-muted">{{ t(connection.remote ? 'metrics.missing.remote' : 'metrics.missing.local') }}</p>
+    <p class="text-ink-muted">
+      {{ t(connection.remote ? 'metrics.missing.remote' : 'metrics.missing.local') }}
+    </p>
     <template v-if="connection.remote" #actions>
       <UiButton size="sm" @click="edit">{{ t('metrics.missing.edit') }}</UiButton>
     </template>

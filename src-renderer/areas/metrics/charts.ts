@@ -27,7 +27,9 @@ const perSecond = (value: number) => t('metrics.perSecond', { count: formatAmoun
 
 /** A share as a percentage. */
 export function formatShare(share: number): string {
-  return t('metrics.percent', { count: share > 0 && share < 0.001 ? `<${formatAmount(0.1)}` : formatAmount(share * 100) });
+  return t('metrics.percent', {
+    count: share > 0 && share < 0.001 ? `<${formatAmount(0.1)}` : formatAmount(share * 100),
+  });
 }
 
 export const charts: Readonly<Record<ChartName, Chart>> = {
@@ -53,7 +55,12 @@ export const charts: Readonly<Record<ChartName, Chart>> = {
     format: formatAmount,
     least: 4,
   },
-  size: { figure: 'size', second: { figure: 'sizeInUse', text: 'metrics.both.size' }, format: bytes, least: 1000 },
+  size: {
+    figure: 'size',
+    second: { figure: 'sizeInUse', text: 'metrics.both.size' },
+    format: bytes,
+    least: 1000,
+  },
   memory: { figure: 'memory', format: bytes, least: 1000 },
   cpu: { figure: 'cpu', format: formatShare, least: 0.04 },
 };
@@ -65,7 +72,11 @@ export function limitLinesOf(name: ChartName, members: readonly ChartedMember[])
   if (name === 'size' && Number.isFinite(quota)) {
     const { warning } = LIMITS.quota;
     return [
-      { value: quota * warning, label: t('metrics.limit.warning', { value: formatShare(warning) }), isCritical: false },
+      {
+        value: quota * warning,
+        label: t('metrics.limit.warning', { value: formatShare(warning) }),
+        isCritical: false,
+      },
       { value: quota, label: t('metrics.quota', { value: formatQuota(quota) }), isCritical: true },
     ];
   }

@@ -29,7 +29,8 @@ export function linesOf({ key, name, points }: ChartedMember, index: number): Me
     key,
     name,
     colour: colourOf(COLOURS[index % COLOURS.length] ?? 'grey'),
-    valuesOf: (figure) => Array.from({ length: floats.length / FIGURES.length }, (_, row) => read(row, figure)),
+    valuesOf: (figure) =>
+      Array.from({ length: floats.length / FIGURES.length }, (_, row) => read(row, figure)),
   };
 }
 

@@ -31,7 +31,13 @@ interface Setup {
 const LOG_FROM = 0.0001;
 
 /** The options of a plot, in the colours that the theme has now. */
-export function plotOptions({ chart, lines, scene, scale, pointed }: Setup): Omit<uPlot.Options, 'width' | 'height'> {
+export function plotOptions({
+  chart,
+  lines,
+  scene,
+  scale,
+  pointed,
+}: Setup): Omit<uPlot.Options, 'width' | 'height'> {
   const { least } = chart;
   const axis = {
     stroke: colourNow('var(--ink-muted)'),
@@ -58,12 +64,21 @@ export function plotOptions({ chart, lines, scene, scale, pointed }: Setup): Omi
           : { range: (_, __, max) => [0, top(max) * 1.15] },
     },
     axes: [
-      { ...axis, size: 22 * scale, space: 56 * scale, incrs: [1, 2, 5, 10, 15, 30].map((each) => each * 60_000), values: (_, times) => times.map(minuteOf) },
+      {
+        ...axis,
+        size: 22 * scale,
+        space: 56 * scale,
+        incrs: [1, 2, 5, 10, 15, 30].map((each) => each * 60_000),
+        values: (_, times) => times.map(minuteOf),
+      },
       {
         ...axis,
         size: 54 * scale,
         space: 24 * scale,
-        ...(least === undefined && { splits: (_, __, ___, max) => powersOfTen(max), filter: (_, all) => all }),
+        ...(least === undefined && {
+          splits: (_, __, ___, max) => powersOfTen(max),
+          filter: (_, all) => all,
+        }),
         values: (_, values) => values.map(chart.format),
       },
     ],
@@ -86,7 +101,11 @@ export function plotOptions({ chart, lines, scene, scale, pointed }: Setup): Omi
 function drawScene(plot: uPlot, { from, limits, marks }: Scene, px: number): void {
   const { ctx } = plot;
   const { left, top, width, height } = plot.bbox;
-  const line = (colour: string, dash: number, [x1, y1, x2, y2]: readonly [number, number, number, number]) => {
+  const line = (
+    colour: string,
+    dash: number,
+    [x1, y1, x2, y2]: readonly [number, number, number, number],
+  ) => {
     ctx.strokeStyle = ctx.fillStyle = colour;
     ctx.setLineDash(dash === 0 ? [] : [dash * px, dash * px]);
     ctx.beginPath();
@@ -94,7 +113,11 @@ function drawScene(plot: uPlot, { from, limits, marks }: Scene, px: number): voi
     ctx.lineTo(x2, y2);
     ctx.stroke();
   };
-  const [leader, danger, warn] = [colourNow('var(--leader-line)'), colourNow('var(--danger)'), colourNow('var(--warn)')];
+  const [leader, danger, warn] = [
+    colourNow('var(--leader-line)'),
+    colourNow('var(--danger)'),
+    colourNow('var(--warn)'),
+  ];
   ctx.save();
   ctx.lineWidth = px;
   for (const { kind, at } of marks.filter((mark) => mark.at >= from)) {
@@ -118,7 +141,9 @@ function drawScene(plot: uPlot, { from, limits, marks }: Scene, px: number): voi
 function lonePoints({ data }: uPlot, series: number): number[] {
   const values = data[series] ?? [];
   const isValue = (index: number) => typeof values[index] === 'number';
-  return Array.from(values, (_, index) => index).filter((at) => isValue(at) && !isValue(at - 1) && !isValue(at + 1));
+  return Array.from(values, (_, index) => index).filter(
+    (at) => isValue(at) && !isValue(at - 1) && !isValue(at + 1),
+  );
 }
 
 function powersOfTen(max: number): number[] {

@@ -7,19 +7,24 @@ import { charts, formatShare } from './charts';
 type Judged = Extract<Verdict, { kind: 'judged' }>;
 
 export function verdictText(chart: ChartName, verdict: Verdict): string {
-  if (verdict.kind === 'few') return t(verdict.needed > 1 ? 'metrics.verdict.few' : 'metrics.verdict.waiting', verdict);
-  if (verdict.kind !== 'judged') return t(chart === 'size' ? 'metrics.verdict.noQuota' : `metrics.verdict.${verdict.kind}`);
+  if (verdict.kind === 'few')
+    return t(verdict.needed > 1 ? 'metrics.verdict.few' : 'metrics.verdict.waiting', verdict);
+  if (verdict.kind !== 'judged')
+    return t(chart === 'size' ? 'metrics.verdict.noQuota' : `metrics.verdict.${verdict.kind}`);
   const format = chart === 'requests' || chart === 'size' ? formatShare : charts[chart].format;
   const { member, isAbove, unjudged } = verdict;
   const value = isAbove ? t('metrics.above', { value: format(verdict.value) }) : format(verdict.value);
   const text = t(keyOf(chart, verdict), { member, value, limit: format(verdict.limit ?? 0) });
-  return unjudged.length === 0 ? text : inTurn([text, t('metrics.verdict.unjudged', { members: formatList(unjudged) })]);
+  return unjudged.length === 0
+    ? text
+    : inTurn([text, t('metrics.verdict.unjudged', { members: formatList(unjudged) })]);
 }
 
 function keyOf(chart: ChartName, { level, value }: Judged): TextKey {
   const state = level === 'ok' ? 'ok' : 'over';
   if (chart === 'memory' || chart === 'cpu') return 'metrics.verdict.highest';
-  if (chart === 'logSync' || chart === 'commit') return `metrics.verdict.disk.${level === 'advised' ? level : state}`;
+  if (chart === 'logSync' || chart === 'commit')
+    return `metrics.verdict.disk.${level === 'advised' ? level : state}`;
   if ((chart === 'proposals' || chart === 'requests') && value === 0) return `metrics.verdict.${chart}.zero`;
   return `metrics.verdict.${chart}.${state}`;
 }

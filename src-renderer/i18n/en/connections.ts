@@ -69,7 +69,8 @@ export default {
     namespaceInvalid: 'Type at most 1,000 characters. Write a backslash twice.',
     metrics: 'Metrics addresses',
     metricsPlaceholder: 'same as the endpoints',
-    metricsHint: 'For members with --listen-metrics-urls, such as http://127.0.0.1:2381. Separate several with commas.',
+    metricsHint:
+      'For members with --listen-metrics-urls, such as http://127.0.0.1:2381. Separate several with commas.',
     metricsUser: 'Leave out the user and password. They are never sent to a metrics address.',
     roundTrip: 'Slowest round trip',
     roundTripHint: 'Raise it for very slow networks.',
