@@ -7,6 +7,7 @@ import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import { EtcdClient } from '../../../src-main/etcd/client/client';
 import { planCluster, type TestCluster } from '../../support/etcd/etcd';
+import { restoreInto } from '../../support/etcd/restored';
 import { FAST_FLAGS, fill } from '../keys';
 import { until } from '../measure';
 
@@ -37,10 +38,8 @@ export async function withFilled(count: number, use: (filled: Filled) => Promise
   try {
     const cluster = parts.add(await planCluster({ size: 1, flags: FAST_FLAGS }));
     const node = cluster.node('n1');
-    if (isKept) await restore(cluster, snapshot);
-    node.start();
-    await until(() => node.pid === null || node.log().includes('ready to serve') || null, START_MS, 200);
-    await node.healthy();
+    if (isKept) await restoreInto(cluster, snapshot);
+    await startFilled(cluster);
     const client = parts.add(new EtcdClient({ endpoints: cluster.endpoints, log: silentLog }));
     if (!isKept) await fill(client, count);
     if (!isKept && snapshot !== null)
@@ -56,10 +55,10 @@ export async function withFilled(count: number, use: (filled: Filled) => Promise
   }
 }
 
-async function restore(cluster: TestCluster, snapshot: string): Promise<void> {
-  const { name, dataFolder, peerUrl } = cluster.node('n1');
-  await run(join(cluster.folder, 'etcdutl'), [
-    ...['snapshot', 'restore', snapshot, `--name=${name}`, `--data-dir=${dataFolder}`],
-    ...[`--initial-cluster=${name}=${peerUrl}`, `--initial-advertise-peer-urls=${peerUrl}`],
-  ]);
+/** Starts the only node of a planned cluster, and waits for as long as millions of keys take. */
+export async function startFilled(cluster: TestCluster): Promise<void> {
+  const node = cluster.node('n1');
+  node.start();
+  await until(() => node.pid === null || node.log().includes('ready to serve') || null, START_MS, 200);
+  await node.healthy();
 }

@@ -115,6 +115,6 @@ export async function untilDone(engine: EngineClient, { job }: { readonly job: s
   }
 }
 
-function peakMb(pid: number): number {
+export function peakMb(pid: number): number {
   return Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) * (1024 / 1e6);
 }

@@ -5,24 +5,31 @@ import { promisify } from 'node:util';
 import { cleanEnv } from './clean-env';
 import { planCluster, type TestCluster } from './etcd';
 
-/** Restores a snapshot with etcd's own tool and `flags`, and starts a cluster of one node from it. */
+/** Makes the data of a planned cluster's only node from a snapshot, with etcd's own tool and `flags`. */
+export async function restoreInto(
+  cluster: TestCluster,
+  file: string,
+  flags: readonly string[] = [],
+): Promise<void> {
+  const { name, dataFolder, peerUrl } = cluster.node('n1');
+  const tool = join(cluster.folder, existsSync(join(cluster.folder, 'etcdutl')) ? 'etcdutl' : 'etcdctl');
+  const member = [
+    ...[`--name=${name}`, `--data-dir=${dataFolder}`],
+    ...[`--initial-cluster=${name}=${peerUrl}`, `--initial-advertise-peer-urls=${peerUrl}`],
+  ];
+  await promisify(execFile)(tool, ['snapshot', 'restore', file, ...member, ...flags], { env: cleanEnv() });
+}
+
+/** Starts a cluster of one node from a snapshot. See `restoreInto`. */
 export async function startRestored(
   folder: string,
   file: string,
-  flags: readonly string[] = [],
+  flags?: readonly string[],
 ): Promise<TestCluster> {
   const cluster = await planCluster({ folder, size: 1 });
-  const node = cluster.node('n1');
-  const tool = join(folder, existsSync(join(folder, 'etcdutl')) ? 'etcdutl' : 'etcdctl');
-  const member = [
-    `--name=${node.name}`,
-    `--data-dir=${node.dataFolder}`,
-    `--initial-advertise-peer-urls=${node.peerUrl}`,
-    `--initial-cluster=${node.name}=${node.peerUrl}`,
-  ];
   try {
-    await promisify(execFile)(tool, ['snapshot', 'restore', file, ...member, ...flags], { env: cleanEnv() });
-    node.start();
+    await restoreInto(cluster, file, flags);
+    cluster.node('n1').start();
     await cluster.healthy();
     return cluster;
   } catch (error) {
