@@ -15,7 +15,7 @@ import type { Values } from '../values/values';
 import { DeletedKeys } from './deleted-keys';
 import { KeyHistory } from './key-history';
 import { LookbackList, type Search } from './lookback';
-import { followRevisions, readableIn } from './span';
+import { followRevisions, readableIn } from '../etcd/past/span';
 import { transactionAt } from './transaction';
 import { readVersions } from './versions';
 

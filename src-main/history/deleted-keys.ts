@@ -1,6 +1,6 @@
 import { type DeletedKey, MAX_LISTED } from '@shared/contract/history';
 import type { Findings, Search } from './lookback';
-import { replay } from './replay';
+import { replay } from '../etcd/past/replay';
 
 /** A key as a string of its bytes, which sorts as they do, and the revision of its deletion. */
 type Deletion = readonly [key: string, revision: bigint];

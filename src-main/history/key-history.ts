@@ -5,7 +5,7 @@ import { Event_EventType, type KeyValue } from '../etcd/gen/mvcc_pb';
 import { WatchSession } from '../etcd/watch/watch';
 import { type Life, note, rowCount, rowsOf } from './lives';
 import type { Findings, Search } from './lookback';
-import { replay } from './replay';
+import { replay } from '../etcd/past/replay';
 
 type End = Extract<HistoryRow, { kind: 'end' }>;
 

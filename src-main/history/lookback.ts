@@ -6,8 +6,8 @@ import type { ListSource } from '../base/list';
 import { LiveValue } from '../base/live';
 import { asReadFrom } from '../etcd/expected-cluster';
 import { linkedAbort } from '../etcd/signals';
-import { searchStart } from './replay';
-import { followRevisions, readableIn, type Reader, type Revisions, revisionsOf } from './span';
+import { searchStart } from '../etcd/past/replay';
+import { followRevisions, readableIn, type Reader, type Revisions, revisionsOf } from '../etcd/past/span';
 
 /** One search of the past, which lasts until its signal aborts. */
 export interface Search extends Reader, Revisions {

@@ -2,8 +2,8 @@ import { MAX_LISTED, type Transaction } from '@shared/contract/history';
 import { Failure } from '../base/failure';
 import { ALL_KEYS, range } from '../etcd/calls/kv';
 import { asReadFrom } from '../etcd/expected-cluster';
-import { replay } from './replay';
-import { readableIn, type Reader } from './span';
+import { replay } from '../etcd/past/replay';
+import { readableIn, type Reader } from '../etcd/past/span';
 
 /** See `transaction` of the contract. */
 export async function transactionAt(reader: Reader, revision: bigint): Promise<Transaction> {

@@ -4,7 +4,7 @@ import { Failure, isFailure } from '../base/failure';
 import { range } from '../etcd/calls/kv';
 import type { KeyValue } from '../etcd/gen/mvcc_pb';
 import { VALUE_DEADLINE } from '../etcd/limits';
-import type { Reader } from './span';
+import type { Reader } from '../etcd/past/span';
 
 /** After this long, or this many bytes of values, the versions that were read are returned. */
 const TURN = { ms: 1000, bytes: 4 * 2 ** 20 };

@@ -3,6 +3,7 @@ import type { ConnectionSource, Listed, Selection } from '@shared/contract/sourc
 import { Failure } from '../base/failure';
 import { readAhead } from '../base/scheduling/read-ahead';
 import { caselessNeedle, exactNeedle } from '../base/search/needle';
+import { countIn, type ReadAt } from '../etcd/calls/count';
 import { isRefusal } from '../etcd/calls/grants';
 import { ALL_KEYS } from '../etcd/calls/kv';
 import { scan } from '../etcd/calls/scan';
@@ -11,7 +12,7 @@ import { asReadFrom } from '../etcd/expected-cluster';
 import { common, mergeRanges, within } from '../etcd/ranges';
 import type { OpenConnection, ReadOptions } from './source';
 import { pickedRanges, prefixRange } from './connection/picked-ranges';
-import { countIn, keyTest, type ReadAt, survey, type Wanted } from './connection/survey';
+import { keyTest, survey, type Wanted } from './connection/survey';
 
 /** The hits of a search by its ID; null when it is no longer kept. */
 export type FindHits = (search: string) => readonly { readonly key: Uint8Array }[] | null;

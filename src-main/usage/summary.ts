@@ -4,7 +4,7 @@ import type { Live } from '../base/live';
 
 /** The engine's service `usage`. */
 export interface UsageSummaries {
-  /** The latest finished scan of a connection; null before the first. Starts nothing. Throws NOT_FOUND. */
+  /** The latest finished scan of a connection; null before the first. Starts nothing. */
   latest(connection: ConnectionRef): Live<UsageSummary | null>;
   /** Scans now as a job, or joins the scan that runs. Rejects with the job's failure, or with CANCELLED. */
   measure(connection: ConnectionRef, signal: AbortSignal): Promise<UsageSummary>;

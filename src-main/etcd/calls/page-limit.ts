@@ -14,7 +14,7 @@ const MAX_VALUE = 1.5 * 2 ** 20;
 /** A server with a larger database can afford a page of this share of it. */
 const SHARE = 1 / 16;
 /** What the database stores with each key, in bytes, and the factor for pages that are not full. */
-const [RECORD, PADDING] = [50, 1.3];
+export const [RECORD, PADDING] = [50, 1.3];
 /** A few values of kilobytes do not show that all others are as large. Bytes. */
 const MAX_TYPICAL = 1024;
 

@@ -2,7 +2,7 @@ import { bytesEqual } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import type { ListSource } from '../../base/list';
 import { type LiveKeys, prefixOrdinals } from '../index/live-keys';
-import type { Segments } from '../index/segments';
+import type { Segments } from '../../base/bytes/segments';
 
 interface Tree {
   readonly keys: LiveKeys;

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
 import { LiveKeys } from '../index/live-keys';
-import { MAX_DEPTH, MAX_FOLDER } from '../index/segments';
+import { MAX_DEPTH, MAX_FOLDER } from '../../base/bytes/segments';
 import { JOINED_LEVELS } from './outline/part';
 import { TreeView } from './tree-view';
 

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
 import { DisposableStore } from '../../base/lifecycle';
 import { LiveKeys } from '../index/live-keys';
-import { Segments } from '../index/segments';
+import { Segments } from '../../base/bytes/segments';
 import { TreeView } from './tree-view';
 
 const text = (string: string) => new TextEncoder().encode(string);

@@ -15,7 +15,7 @@ import { Branch } from './outline/branch';
 import { Layout } from './outline/layout';
 import { Outline } from './outline/outline';
 import { rowAt } from './row';
-import { Segments } from '../index/segments';
+import { Segments } from '../../base/bytes/segments';
 import { type RowPosition, Shape } from './shape';
 import { Slices } from '../../base/scheduling/slices';
 

@@ -4,11 +4,10 @@ import { endOf, nextKey } from '@shared/key-ranges';
 import { keysIn } from '../../base/bytes/key-run';
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import type { Needle } from '../../base/search/needle';
+import { countIn, type ReadAt } from '../../etcd/calls/count';
 import { grantsOf, isRefusal } from '../../etcd/calls/grants';
 import { keyPages } from '../../etcd/calls/key-pages';
-import { ALL_KEYS, range } from '../../etcd/calls/kv';
-import { readEach } from '../../etcd/calls/value-pages';
-import type { EtcdClient } from '../../etcd/client/client';
+import { ALL_KEYS } from '../../etcd/calls/kv';
 import { common, mergeRanges } from '../../etcd/ranges';
 import { rangeTest } from './picked-ranges';
 
@@ -29,17 +28,8 @@ export interface Survey {
   readonly isPartial: boolean;
 }
 
-export interface ReadAt {
-  readonly client: EtcdClient;
-  /** 0 for the newest. */
-  readonly revision: bigint;
-  readonly signal: AbortSignal;
-}
-
 /** One call takes about as long as listing this many names, or as reading this many small values. */
 const PER_CALL = { names: 200, values: 50 };
-/** etcd walks all keys of a range to count them. Milliseconds. */
-const COUNT_DEADLINE_MS = 60_000;
 
 /** Counts the wanted keys that the user may read, and finds few ranges that hold them. Reads no values. */
 export async function survey(wanted: Wanted, asked: ReadAt): Promise<Survey> {
@@ -57,18 +47,6 @@ export async function survey(wanted: Wanted, asked: ReadAt): Promise<Survey> {
 export function keyTest({ ranges, needle }: Wanted): (key: Uint8Array) => boolean {
   const isInRanges = rangeTest(ranges);
   return (key) => isInRanges(key) && (!needle || needle.search(key)(0) !== null);
-}
-
-/** How many keys the ranges have, and at which revision. */
-export async function countIn(ranges: readonly KeyRange[], { client, revision, signal }: ReadAt) {
-  // The first call is made alone, so it fixes the revision for the others.
-  const counts = await readEach(ranges, async (keys) => {
-    const request = { ...keys, revision, countOnly: true };
-    const { count, header } = await range(client, request, { signal, deadlineMs: COUNT_DEADLINE_MS });
-    revision ||= header?.revision ?? 0n;
-    return { result: Number(count), bytes: 0 };
-  });
-  return { count: counts.reduce((sum, count) => sum + count, 0), revision };
 }
 
 /** The parts of the ranges that the user may read, the widest ranges `around` them, and the keys in those. */

@@ -1,5 +1,5 @@
 import type { Chunk } from '../../index/chunk';
-import { MAX_DEPTH, MAX_FOLDER, type Segments } from '../../index/segments';
+import { MAX_DEPTH, MAX_FOLDER, type Segments } from '../../../base/bytes/segments';
 import { nameClass } from './name-class';
 
 /** Walks from key to key and reports how the folders of each differ from those of the previous one. */

@@ -1,6 +1,6 @@
 import type { Chunk } from '../../index/chunk';
 import type { KeyIndex } from '../../index/key-index';
-import type { Segments } from '../../index/segments';
+import type { Segments } from '../../../base/bytes/segments';
 import { Cut } from './cut';
 import { type Forks, Part } from './part';
 import { countWhile, RunningSums, sums } from './sums';

@@ -1,5 +1,5 @@
 import { type Chunk, type ChunkEdit, SPARE_KEYS } from '../../index/chunk';
-import { MAX_DEPTH } from '../../index/segments';
+import { MAX_DEPTH } from '../../../base/bytes/segments';
 import type { Cut } from './cut';
 
 /** The bytes of a key's record: see the methods of the same names. NAME also has the bit LEAF. */

@@ -1,13 +1,13 @@
 import { MAX_INT64 } from '@shared/contract/base/numbers';
 import type { KeyRange } from '@shared/contract/keys';
-import { Failure, isFailure } from '../base/failure';
-import { pause } from '../base/live';
-import type { Log } from '../base/log';
-import { isRefusal, withPermitted } from '../etcd/calls/grants';
-import { range } from '../etcd/calls/kv';
-import type { EtcdClient } from '../etcd/client/client';
-import { mergeRanges } from '../etcd/ranges';
-import { oldestRevision } from '../etcd/watch/oldest-revision';
+import { Failure, isFailure } from '../../base/failure';
+import { pause } from '../../base/live';
+import type { Log } from '../../base/log';
+import { isRefusal, withPermitted } from '../calls/grants';
+import { range } from '../calls/kv';
+import type { EtcdClient } from '../client/client';
+import { mergeRanges } from '../ranges';
+import { oldestRevision } from '../watch/oldest-revision';
 
 /** What a read of the past needs. */
 export interface Reader {

@@ -1,11 +1,11 @@
 import { DEPTH_FACTOR } from '@shared/contract/history';
 import type { KeyRange } from '@shared/contract/keys';
-import { Failure } from '../base/failure';
-import { pause } from '../base/live';
-import { databaseBytes } from '../etcd/calls/page-limit';
-import { Event_EventType, type KeyValue } from '../etcd/gen/mvcc_pb';
-import { leadsToProxy } from '../etcd/watch/proxy';
-import { WatchSession } from '../etcd/watch/watch';
+import { Failure } from '../../base/failure';
+import { pause } from '../../base/live';
+import { databaseBytes } from '../calls/page-limit';
+import { Event_EventType, type KeyValue } from '../gen/mvcc_pb';
+import { leadsToProxy } from '../watch/proxy';
+import { WatchSession } from '../watch/watch';
 import type { Reader, Revisions } from './span';
 
 /*
@@ -21,6 +21,9 @@ const QUIET_MS = 1200;
 /** Old servers and the proxy do not say reliably that they are still loading, so they get this much more for each revision. */
 const QUIET_MS_PER_REVISION = 0.01;
 const STEP_MS = 25;
+
+/** What a search of that depth may make etcd load. Bytes. */
+export const searchBytes = (depth: number) => FREE.bytes * DEPTH_FACTOR ** depth;
 
 /** The revision after which a search of that depth begins. Costs one Status call. */
 export async function searchStart({ client, signal }: Reader, { oldest, newest }: Revisions, depth: number) {
