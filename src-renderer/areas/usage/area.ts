@@ -1,8 +1,10 @@
-import { Square } from '@lucide/vue';
+import { defineAsyncComponent } from 'vue';
 import type { Area } from '../../navigation/area';
-import UsageArea from './UsageArea.vue';
+import { renderless } from '../../navigation/renderless';
+import { registerUsageCommands } from './scan';
 
 export const usageArea: Area = {
   id: 'usage',
-  view: { place: 'rail', title: 'usage.title', icon: Square, component: UsageArea },
+  always: renderless(registerUsageCommands),
+  storageSection: defineAsyncComponent(() => import('./UsageSection.vue')),
 };

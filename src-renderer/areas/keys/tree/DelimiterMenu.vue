@@ -8,7 +8,7 @@ import UiField from '../../../ui/form/UiField.vue';
 import UiMenu from '../../../ui/overlays/UiMenu.vue';
 import UiTextInput from '../../../ui/form/UiTextInput.vue';
 import { useFirstField } from '../../../ui/form/first-field';
-import { delimitersProblem, signsOf } from '../view/grouping';
+import { delimitersProblem, signsOf } from '../../../connection/delimiters';
 import type { KeysView } from '../view/view';
 
 /** Chooses how keys are grouped: the delimiters of folders, joined chains, and number order. */

@@ -1,11 +1,11 @@
 import { fromText, type ParsedText, hasCapital } from '@shared/bytes';
 import type { KeyValue } from '@shared/contract/keys';
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
-import { preferences } from '../../../settings/preferences';
+import { delimitersOf, savedDelimiters, saveDelimiters } from '../../../connection/delimiters';
 import { useSearchText } from '../../../ui/form/search-text';
 import { showToast } from '../../../ui/overlays/toast';
 import { Folders } from './folders';
-import { delimitersOf, delimitersProblem, storedSwitch, type Switch } from './grouping';
+import { storedSwitch, type Switch } from './stored-switch';
 import { tooLong } from './paths';
 import type { Picks } from './picks';
 
@@ -60,13 +60,11 @@ export interface KeysView {
   search(text: string): void;
 }
 
-const STORED = 'quorate.keys.delimiter';
 const NOTHING = new Uint8Array(0);
 
 /** A view of the connection `id`, for as long as the window lives. */
 export function createView(id: string): KeysView {
-  const stored = `${STORED} ${id}`;
-  const delimiter = ref(readDelimiter(preferences.get(stored)));
+  const delimiter = ref(savedDelimiters(id));
   const { typed, search } = useSearchText();
   const parsed = computed(() => fromText(typed.value));
   const filter = shallowRef<Uint8Array>(NOTHING);
@@ -89,7 +87,7 @@ export function createView(id: string): KeysView {
     { flush: 'sync' },
   );
   watch(delimiter, (now) => {
-    preferences.set(stored, now);
+    saveDelimiters(id, now);
     openFirst();
   });
 
@@ -140,8 +138,4 @@ export function createView(id: string): KeysView {
       typed.value = text;
     },
   };
-}
-
-function readDelimiter(text: string | null): string {
-  return text === null || delimitersProblem(text) !== null ? '/' : text;
 }

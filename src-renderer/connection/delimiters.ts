@@ -1,8 +1,19 @@
 import { fromText, toText } from '@shared/bytes';
 import { containsDelimiter, MAX_DELIMITERS } from '@shared/delimiters';
-import { ref, type Ref, watch } from 'vue';
-import { t } from '../../../i18n/text';
-import { preferences } from '../../../settings/preferences';
+import { t } from '../i18n/text';
+import { preferences } from '../settings/preferences';
+
+const STORED = 'quorate.keys.delimiter';
+
+/** Where the folders of a connection end, as text. `id` is its reference as JSON. */
+export function savedDelimiters(id: string): string {
+  const text = preferences.get(`${STORED} ${id}`);
+  return text === null || delimitersProblem(text) !== null ? '/' : text;
+}
+
+export function saveDelimiters(id: string, text: string): void {
+  preferences.set(`${STORED} ${id}`, text);
+}
 
 /** The delimiters in a text, which has blanks between them. */
 export function signsOf(text: string): string[] {
@@ -27,17 +38,4 @@ export function delimitersProblem(text: string): string | null {
     if (short) return t('keys.delimiter.contains', { long: toText(long), short: toText(short) });
   }
   return null;
-}
-
-/** An option of the tree that is on or off. */
-export interface Switch {
-  readonly isOn: Readonly<Ref<boolean>>;
-  toggle(): void;
-}
-
-/** A switch that is saved in the preferences. */
-export function storedSwitch(name: string, atFirst: boolean): Switch {
-  const isOn = ref((preferences.get(name) ?? String(atFirst)) === 'true');
-  watch(isOn, (now) => preferences.set(name, String(now)));
-  return { isOn, toggle: () => (isOn.value = !isOn.value) };
 }
