@@ -10,7 +10,8 @@ const NOTABLE = 0.1;
 
 /** Lists the folder at `path`, or the nearest one around it. */
 export function listFolder(root: UsageNode, path: Uint8Array, by: Measure): UsageFolder {
-  const inner = ({ children }: UsageNode) => children.find((each) => each.isFolder && startsWith(path, each.path));
+  const inner = ({ children }: UsageNode) =>
+    children.find((each) => each.isFolder && startsWith(path, each.path));
   let found = root;
   for (let next = inner(found); next; next = inner(found)) found = next;
   const folder = endOfChain(found);
@@ -23,7 +24,8 @@ export function listFolder(root: UsageNode, path: Uint8Array, by: Measure): Usag
 
 /** The folders that have the most of a measure. A large folder gives way to its parts when one of its folders stands out. */
 export function topPlaces(root: UsageNode, by: Measure): UsageRow[] {
-  const isNotable = (part: UsageNode, whole: UsageNode) => amountOf(part, by) >= NOTABLE * amountOf(whole, by);
+  const isNotable = (part: UsageNode, whole: UsageNode) =>
+    amountOf(part, by) >= NOTABLE * amountOf(whole, by);
   const placesIn = (folder: UsageNode): UsageNode[] =>
     folder.children.flatMap((child) => {
       const [first] = isNotable(child, root) ? ranked(child.children, by) : [];
@@ -36,7 +38,9 @@ export function topPlaces(root: UsageNode, by: Measure): UsageRow[] {
 }
 
 function ranked(nodes: readonly UsageNode[], by: Measure): UsageNode[] {
-  return nodes.toSorted((a, b) => amountOf(b, by) - amountOf(a, by) || amountOf(b, 'bytes') - amountOf(a, 'bytes'));
+  return nodes.toSorted(
+    (a, b) => amountOf(b, by) - amountOf(a, by) || amountOf(b, 'bytes') - amountOf(a, 'bytes'),
+  );
 }
 
 /** Goes down while a folder holds nothing but one folder. */

@@ -40,12 +40,18 @@ const currentOf = ({ result }: Kept) => (result?.isCurrent() ? result : null);
 
 /** The latest scan of each connection, and the jobs that make them. */
 export class Usages implements UsageSummaries, Disposable {
-  readonly #kept = new PerConnection(() => ({ live: new LiveValue(NOTHING), dispose: () => undefined }), Infinity);
+  readonly #kept = new PerConnection(
+    () => ({ live: new LiveValue(NOTHING), dispose: () => undefined }),
+    Infinity,
+  );
 
   constructor(private readonly needs: Needs) {}
 
   state(connection: ConnectionRef): Live<UsageState> {
-    return derived(this.#of(connection), (kept) => ({ job: kept.job?.id ?? null, scan: currentOf(kept)?.scan ?? null }));
+    return derived(this.#of(connection), (kept) => ({
+      job: kept.job?.id ?? null,
+      scan: currentOf(kept)?.scan ?? null,
+    }));
   }
 
   latest(connection: ConnectionRef): Live<UsageScan | null> {
@@ -101,7 +107,9 @@ export class Usages implements UsageSummaries, Disposable {
     if (status?.state === 'done' && scan) return scan;
     if (status?.state !== 'failed') throw new Failure('CANCELLED', { action: 'Range' });
     const { trouble } = status;
-    throw trouble.kind === 'bug' ? new Error(trouble.detail) : new Failure(trouble.failure.code, trouble.failure.data);
+    throw trouble.kind === 'bug'
+      ? new Error(trouble.detail)
+      : new Failure(trouble.failure.code, trouble.failure.data);
   }
 
   retain(isThere: (connection: ConnectionRef) => boolean): Promise<void> {

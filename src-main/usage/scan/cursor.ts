@@ -40,7 +40,9 @@ export class Cursor<T extends { readonly key: Uint8Array }> {
 }
 
 /** The first of the cursors' next keys. */
-export function firstKey(cursors: readonly { readonly key: Uint8Array | undefined }[]): Uint8Array | undefined {
+export function firstKey(
+  cursors: readonly { readonly key: Uint8Array | undefined }[],
+): Uint8Array | undefined {
   let first: Uint8Array | undefined;
   for (const { key } of cursors) if (key && (!first || isBefore(key, first))) first = key;
   return first;

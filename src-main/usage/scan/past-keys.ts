@@ -32,7 +32,8 @@ export async function* changedSince(
   const changed = remaining.filter(({ modRevision }) => modRevision > revision);
   const isFew = count === remaining.length && (changed.length - 1) * VALUES_PER_CALL < count;
   const wanted = isFew ? changed.map(({ key }) => ({ key, rangeEnd: new Uint8Array() })) : ranges;
-  for await (const { kvs } of scan(client, wanted, { signal, revision, expected, count, inCluster })) yield kvs;
+  for await (const { kvs } of scan(client, wanted, { signal, revision, expected, count, inCluster }))
+    yield kvs;
 }
 
 /**

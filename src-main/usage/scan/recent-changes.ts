@@ -90,7 +90,11 @@ export class RecentChanges {
   }
 
   #foldDeepest(): void {
-    const all = [...this.#folders].map(([name, sum]) => ({ name, sum, depth: this.segments.depth(keyOf(name)) }));
+    const all = [...this.#folders].map(([name, sum]) => ({
+      name,
+      sum,
+      depth: this.segments.depth(keyOf(name)),
+    }));
     const deepest = all.reduce((most, { depth }) => Math.max(most, depth), 0);
     for (const { name, sum } of all.filter(({ depth }) => depth === deepest)) {
       this.#folders.delete(name);
@@ -131,7 +135,7 @@ export async function readRecentChanges(reader: Reader, { ranges, revisions, dep
   const most = Number(newest - (await searchStart(reader, revisions, depth)));
   const budget = searchBytes(depth);
   const isSmall = ((await databaseBytes(reader.client, reader.signal)) ?? Infinity) <= budget;
-  for (let stretch = isSmall ? most : Math.min(FIRST_STRETCH, most); ; ) {
+  for (let stretch = isSmall ? most : Math.min(FIRST_STRETCH, most); ;) {
     const changes = new RecentChanges(newest - BigInt(stretch), segments);
     const take = changes.take.bind(changes);
     await replay(reader, { ranges, after: changes.after, upTo: newest, take });

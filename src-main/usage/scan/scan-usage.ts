@@ -33,7 +33,10 @@ const MAX_TRIES = 3;
 export async function scanUsage(scanner: Scanner, request: ScanRequest): Promise<Scanned> {
   const { connection } = request;
   for (let tries = 1; ; tries++) {
-    const source = await scanner.sources.open({ kind: 'connection', connection, prefix: new Uint8Array() }, scanner.signal);
+    const source = await scanner.sources.open(
+      { kind: 'connection', connection, prefix: new Uint8Array() },
+      scanner.signal,
+    );
     try {
       return await scanSource(scanner, source, request);
     } catch (error) {
@@ -45,7 +48,11 @@ export async function scanUsage(scanner: Scanner, request: ScanRequest): Promise
   }
 }
 
-async function scanSource(scanner: Scanner, source: OpenConnection, { delimiters, depth }: ScanRequest): Promise<Scanned> {
+async function scanSource(
+  scanner: Scanner,
+  source: OpenConnection,
+  { delimiters, depth }: ScanRequest,
+): Promise<Scanned> {
   const { client, signal, step, progress } = scanner;
   const { ranges, revision: newest, count } = source;
   const reader = { ...scanner, expected: client.lineage.present, inCluster: count };
@@ -55,13 +62,16 @@ async function scanSource(scanner: Scanner, source: OpenConnection, { delimiters
   step('changes', {});
   const inUse = await databaseBytes(client, signal);
   const { oldest } = await revisionsOf(reader, ranges[0]?.key ?? ALL_KEYS);
-  const recent = await readRecentChanges(reader, { ranges, revisions: { oldest, newest }, depth, segments }).catch(
-    (error: unknown) => {
-      // A server that serves reads but no watch of the past still gives an estimate.
-      if (signal.aborted || !isFailure(error) || error.code === 'REVISION_COMPACTED') throw error;
-      return new RecentChanges(newest, segments);
-    },
-  );
+  const recent = await readRecentChanges(reader, {
+    ranges,
+    revisions: { oldest, newest },
+    depth,
+    segments,
+  }).catch((error: unknown) => {
+    // A server that serves reads but no watch of the past still gives an estimate.
+    if (signal.aborted || !isFailure(error) || error.code === 'REVISION_COMPACTED') throw error;
+    return new RecentChanges(newest, segments);
+  });
   const peak = await peakBetween(reader, ranges, [oldest, recent.after]);
 
   step('keys', {});

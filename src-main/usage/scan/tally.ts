@@ -45,7 +45,11 @@ export class Tally {
     // After a compaction all keys have one version, and etcd's own count decides.
     const changes = versions > 1 || version > 1 ? versions + version / (version + 1) : 0;
     const unseen = gap ? versionsIn(gap) : 0;
-    if (!this.#largest.admits(bytes) && !this.#mostVersions.admits(changes) && !this.#leastKnown.admits(unseen))
+    if (
+      !this.#largest.admits(bytes) &&
+      !this.#mostVersions.admits(changes) &&
+      !this.#leastKnown.admits(unseen)
+    )
       return;
     const usage = { path: pathOf(facts.key), isFolder: false, ...amountsOf(history), versions, version };
     const ranked = { usage, gap };
@@ -69,7 +73,9 @@ export class Tally {
       usage.historyBytes += more;
       addHistory(root, usage.path, more);
     }
-    const bySize = sampled.map(({ usage }) => usage).sort((a, b) => amountOf(b, 'bytes') - amountOf(a, 'bytes'));
+    const bySize = sampled
+      .map(({ usage }) => usage)
+      .sort((a, b) => amountOf(b, 'bytes') - amountOf(a, 'bytes'));
     const mostVersions = this.#mostVersions.items.map(({ usage }) => usage);
     return { root, largestKeys: bySize.slice(0, LISTED_KEYS), mostVersions };
   }

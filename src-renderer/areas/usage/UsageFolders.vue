@@ -26,7 +26,9 @@ const by = computed({
 });
 const crumbs = computed(() => {
   const { trail } = opened.value;
-  const names = trail.map((path, at) => shortenedToEnd(toText(path.subarray(trail[at - 1]?.length ?? 0)), 60));
+  const names = trail.map((path, at) =>
+    shortenedToEnd(toText(path.subarray(trail[at - 1]?.length ?? 0)), 60),
+  );
   return [t('usage.top'), ...names];
 });
 const nav = useTemplateRef<HTMLElement>('nav');
@@ -42,13 +44,21 @@ function open(row: UsageRow): void {
 <template>
   <div class="flex flex-col gap-2">
     <div class="flex flex-wrap items-center gap-x-3 gap-y-2 text-sm">
-      <nav ref="nav" tabindex="-1" class="flex min-w-0 flex-wrap items-center outline-none" :aria-label="t('usage.trail')">
+      <nav
+        ref="nav"
+        tabindex="-1"
+        class="flex min-w-0 flex-wrap items-center outline-none"
+        :aria-label="t('usage.trail')"
+      >
         <template v-for="(name, at) in crumbs" :key="at">
           <ChevronRight v-if="at > 0" class="size-3.5 text-ink-faint" aria-hidden="true" />
           <button
             type="button"
             class="h-6 rounded-sm px-1 hover:bg-hover"
-            :class="[at > 0 ? 'font-mono' : '-ml-1', at === crumbs.length - 1 ? 'font-medium' : 'text-ink-muted']"
+            :class="[
+              at > 0 ? 'font-mono' : '-ml-1',
+              at === crumbs.length - 1 ? 'font-medium' : 'text-ink-muted',
+            ]"
             :aria-current="at === crumbs.length - 1 ? 'location' : undefined"
             @click="goUpTo(at)"
           >
@@ -56,15 +66,25 @@ function open(row: UsageRow): void {
           </button>
         </template>
       </nav>
-      <PlaceLink v-if="folder" area="keys" :parts="partsOf({ path: folder.path, isFolder: true })" :title="t('usage.open')">{{
-        t('usage.open')
-      }}</PlaceLink>
+      <PlaceLink
+        v-if="folder"
+        area="keys"
+        :parts="partsOf({ path: folder.path, isFolder: true })"
+        :title="t('usage.open')"
+        >{{ t('usage.open') }}</PlaceLink
+      >
       <UiSegmented v-model="by" class="ml-auto" :options="options" :label="t('usage.rankBy')" />
     </div>
     <UiFailure v-if="error" :error="error" />
     <div v-if="folder" class="grid gap-4 xl:grid-cols-2">
       <UsageTreemap :folder="folder" :by="folder.by" :is-estimate="scan.isEstimate" @open="open" />
-      <UsageTable :folder="folder" :by="folder.by" :is-estimate="scan.isEstimate" @open="open" @rank="rankBy" />
+      <UsageTable
+        :folder="folder"
+        :by="folder.by"
+        :is-estimate="scan.isEstimate"
+        @open="open"
+        @rank="rankBy"
+      />
     </div>
   </div>
 </template>

@@ -41,7 +41,13 @@ const title = computed(() => t(`usage.keys.${kind}`));
         <thead>
           <tr>
             <th scope="col" class="w-full">{{ t('usage.key') }}</th>
-            <th v-for="column in columns" :key="column.title" scope="col" class="num" :data-hint="column.hint">
+            <th
+              v-for="column in columns"
+              :key="column.title"
+              scope="col"
+              class="num"
+              :data-hint="column.hint"
+            >
               {{ column.title }}
             </th>
           </tr>

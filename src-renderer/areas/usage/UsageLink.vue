@@ -12,9 +12,13 @@ const { row, folder } = defineProps<{ row: UsageRow; folder?: Uint8Array | undef
 
 <template>
   <KeyText v-slot="{ text }" class="font-mono" :text="nameOf(row, folder)" one-line>
-    <PlaceLink v-if="row.path.length <= MAX_PATH" area="keys" :parts="partsOf(row)" :title="t('usage.open')">{{
-      text
-    }}</PlaceLink>
+    <PlaceLink
+      v-if="row.path.length <= MAX_PATH"
+      area="keys"
+      :parts="partsOf(row)"
+      :title="t('usage.open')"
+      >{{ text }}</PlaceLink
+    >
     <template v-else>{{ text }}</template>
   </KeyText>
 </template>

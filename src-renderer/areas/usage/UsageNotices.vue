@@ -57,9 +57,18 @@ function readFurther(): void {
     :title="t('usage.unexplained', { size: formatBytes(scan.unexplainedBytes) })"
     :text="t('usage.unexplainedText')"
   />
-  <UiBanner v-if="scan.scope !== 'all'" tone="info" :title="t('usage.partial')" :text="t(`usage.scope.${scan.scope}`)" />
+  <UiBanner
+    v-if="scan.scope !== 'all'"
+    tone="info"
+    :title="t('usage.partial')"
+    :text="t(`usage.scope.${scan.scope}`)"
+  />
   <div v-if="scan.isEstimate" class="flex flex-wrap items-center gap-x-3 gap-y-1 text-sm text-ink-muted">
-    <p>{{ hasMore ? t('usage.estimateUpTo', { revision: formatNumber(scan.readAfter) }) : t('usage.estimate') }}</p>
+    <p>
+      {{
+        hasMore ? t('usage.estimateUpTo', { revision: formatNumber(scan.readAfter) }) : t('usage.estimate')
+      }}
+    </p>
     <UiButton v-if="hasMore" size="sm" :disabled="isScanning" @click="isAsking = true">
       {{ t('usage.further.ask') }}
     </UiButton>

@@ -37,16 +37,23 @@ const status = computed(() => {
   const progress = running.value?.progress;
   if (!scan.value) return '';
   if (progress) return t('usage.scanning', { progress: amountText(progress) });
-  return t('usage.scanned', { time: formatClock(scan.value.at), revision: formatNumber(scan.value.revision) });
+  return t('usage.scanned', {
+    time: formatClock(scan.value.at),
+    revision: formatNumber(scan.value.revision),
+  });
 });
 
 // A small database is scanned when the section opens, and after each compaction.
 watch(
   () => state.value && span.value?.oldest,
   (oldest) => {
-    const isFresh = !isCompacted.value && scan.value && (scan.value.depth > 0 || scan.value.revision === span.value?.newest);
+    const isFresh =
+      !isCompacted.value &&
+      scan.value &&
+      (scan.value.depth > 0 || scan.value.revision === span.value?.newest);
     // Without it, the button is still there.
-    if (oldest && shown.ref && !isFresh) engine.usage.scanIfSmall(scanRequest(shown.ref)).catch(() => undefined);
+    if (oldest && shown.ref && !isFresh)
+      engine.usage.scanIfSmall(scanRequest(shown.ref)).catch(() => undefined);
   },
 );
 </script>

@@ -18,7 +18,13 @@ const emit = defineEmits<{ open: [row: UsageRow]; rank: [by: Measure] }>();
       <thead>
         <tr>
           <th scope="col" class="w-full">{{ t('usage.name') }}</th>
-          <th v-for="measure in measures" :key="measure" scope="col" class="num" :aria-sort="measure === by ? 'descending' : undefined">
+          <th
+            v-for="measure in measures"
+            :key="measure"
+            scope="col"
+            class="num"
+            :aria-sort="measure === by ? 'descending' : undefined"
+          >
             <button
               type="button"
               class="inline-flex h-6 items-center gap-1 rounded-sm hover:text-ink"
@@ -26,7 +32,9 @@ const emit = defineEmits<{ open: [row: UsageRow]; rank: [by: Measure] }>();
               :data-hint="t(`usage.hint.${measure}`)"
               @click="emit('rank', measure)"
             >
-              <ArrowDown v-if="measure === by" class="size-3" aria-hidden="true" />{{ t(`usage.measure.${measure}`) }}
+              <ArrowDown v-if="measure === by" class="size-3" aria-hidden="true" />{{
+                t(`usage.measure.${measure}`)
+              }}
             </button>
           </th>
         </tr>
@@ -35,7 +43,11 @@ const emit = defineEmits<{ open: [row: UsageRow]; rank: [by: Measure] }>();
         <tr v-for="(row, index) in folder.rows" :key="index">
           <td class="max-w-0 min-w-36">
             <div v-if="row.isFolder" class="flex items-center gap-1.5">
-              <button type="button" class="flex h-6 min-w-0 items-center gap-1.5 rounded-sm font-mono hover:underline" @click="emit('open', row)">
+              <button
+                type="button"
+                class="flex h-6 min-w-0 items-center gap-1.5 rounded-sm font-mono hover:underline"
+                @click="emit('open', row)"
+              >
                 <Folder class="size-3.5 shrink-0 text-ink-muted" aria-hidden="true" />
                 <KeyText class="overflow-hidden text-ellipsis" :text="nameOf(row, folder.path)" one-line />
               </button>
@@ -50,17 +62,23 @@ const emit = defineEmits<{ open: [row: UsageRow]; rank: [by: Measure] }>();
             </div>
             <div v-else class="truncate pl-5"><UsageLink :row="row" :folder="folder.path" /></div>
           </td>
-          <td v-for="measure in measures" :key="measure" class="num">{{ figureOf(row, measure, isEstimate) }}</td>
+          <td v-for="measure in measures" :key="measure" class="num">
+            {{ figureOf(row, measure, isEstimate) }}
+          </td>
         </tr>
         <tr v-if="folder.rest" class="text-ink-muted">
           <td>{{ t('usage.rest') }}</td>
-          <td v-for="measure in measures" :key="measure" class="num">{{ figureOf(folder.rest, measure, isEstimate) }}</td>
+          <td v-for="measure in measures" :key="measure" class="num">
+            {{ figureOf(folder.rest, measure, isEstimate) }}
+          </td>
         </tr>
       </tbody>
       <tfoot>
         <tr class="sticky bottom-0 bg-sunken font-medium">
           <td class="border-b-0!">{{ t('usage.total') }}</td>
-          <td v-for="measure in measures" :key="measure" class="num border-b-0!">{{ figureOf(folder.total, measure, isEstimate) }}</td>
+          <td v-for="measure in measures" :key="measure" class="num border-b-0!">
+            {{ figureOf(folder.total, measure, isEstimate) }}
+          </td>
         </tr>
       </tfoot>
     </table>

@@ -1,5 +1,11 @@
 <script setup lang="ts">
-import { amountOf, type Amounts, type Measure, type UsageFolder, type UsageRow } from '@shared/contract/usage';
+import {
+  amountOf,
+  type Amounts,
+  type Measure,
+  type UsageFolder,
+  type UsageRow,
+} from '@shared/contract/usage';
 import { hierarchy, treemap } from 'd3-hierarchy';
 import { computed, useTemplateRef } from 'vue';
 import { t } from '../../i18n/text';
@@ -25,7 +31,9 @@ const tiles = computed(() => {
   if (folder.rest) parts.push({ amounts: folder.rest });
   const root = hierarchy<Part>({ amounts: folder.total, children: parts });
   root.sum((part) => (part.children ? 0 : amountOf(part.amounts, by)));
-  const laidOut = treemap<Part>().size([size.value.width, size.value.height]).paddingInner(2).round(true)(root);
+  const laidOut = treemap<Part>().size([size.value.width, size.value.height]).paddingInner(2).round(true)(
+    root,
+  );
   return (laidOut.children ?? [])
     .filter(({ x0, x1, y0, y1 }) => x1 > x0 && y1 > y0)
     .map(({ data: { amounts, row }, x0, x1, y0, y1 }) => ({
@@ -41,7 +49,12 @@ const tiles = computed(() => {
 
 <template>
   <div class="flex h-72 min-w-0 flex-col gap-1.5">
-    <div ref="map" class="relative flex-1 overflow-hidden rounded-md" role="img" :aria-label="t('usage.treemap', { measure: t(`usage.measure.${by}`) })">
+    <div
+      ref="map"
+      class="relative flex-1 overflow-hidden rounded-md"
+      role="img"
+      :aria-label="t('usage.treemap', { measure: t(`usage.measure.${by}`) })"
+    >
       <button
         v-for="(tile, index) in tiles"
         :key="index"
@@ -54,11 +67,16 @@ const tiles = computed(() => {
         @click="tile.row && emit('open', tile.row)"
       >
         <template v-if="tile.hasLabel">
-          <span class="w-full truncate px-1.5 pt-1 font-medium" :class="tile.row ? 'font-mono' : ''">{{ tile.name }}</span>
+          <span class="w-full truncate px-1.5 pt-1 font-medium" :class="tile.row ? 'font-mono' : ''">{{
+            tile.name
+          }}</span>
           <span class="w-full truncate px-1.5">{{ tile.figure }}</span>
         </template>
       </button>
-      <p v-if="amountOf(folder.total, by) === 0" class="grid h-full place-content-center bg-sunken text-ink-muted">
+      <p
+        v-if="amountOf(folder.total, by) === 0"
+        class="grid h-full place-content-center bg-sunken text-ink-muted"
+      >
         {{ t(`usage.none.${by}`) }}
       </p>
     </div>
@@ -75,7 +93,8 @@ const tiles = computed(() => {
   --light: color-mix(in srgb, var(--accent) 8%, var(--surface));
   --dark: color-mix(in srgb, var(--accent) 18%, var(--surface));
   background:
-    repeating-linear-gradient(135deg, var(--light) 0 4px, var(--dark) 4px 8px) bottom / 100% var(--history) no-repeat,
+    repeating-linear-gradient(135deg, var(--light) 0 4px, var(--dark) 4px 8px) bottom / 100% var(--history)
+      no-repeat,
     color-mix(in srgb, var(--accent) 34%, var(--surface));
 }
 </style>

@@ -7,7 +7,8 @@ import { formatBytes, formatNumber, shortenedToEnd } from '../../words/format';
 export function figureOf(amounts: Amounts, measure: Measure, isEstimate: boolean): string {
   const amount = amountOf(amounts, measure);
   const figure = measure === 'keys' || measure === 'writes' ? formatNumber(amount) : formatBytes(amount);
-  const hasHistory = measure === 'bytes' ? amounts.historyBytes > 0 : measure === 'historyBytes' || measure === 'writes';
+  const hasHistory =
+    measure === 'bytes' ? amounts.historyBytes > 0 : measure === 'historyBytes' || measure === 'writes';
   return isEstimate && hasHistory && amount > 0 ? t('usage.about', { figure }) : figure;
 }
 

@@ -2,7 +2,8 @@
 export default {
   title: 'What fills it',
   command: 'Find what fills the storage: largest keys and folders',
-  intro: 'A scan shows which folders and keys take the space, with their history. It reads every value, in small pages.',
+  intro:
+    'A scan shows which folders and keys take the space, with their history. It reads every value, in small pages.',
   scan: 'Scan',
   scanAgain: 'Scan again',
   scanning: 'Scanning: {progress}',
