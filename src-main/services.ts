@@ -23,6 +23,7 @@ import { LocalClusters } from './local/local-clusters';
 import { localShells } from './local/shell';
 import { Metrics } from './metrics/metrics';
 import { Backups } from './backups/backups';
+import { Usages } from './usage/usages';
 import { Patterns } from './patterns/patterns';
 import type { SettingsStore } from './settings/settings';
 import { Sources } from './sources/sources';
@@ -67,6 +68,7 @@ export interface EngineServices extends ServicesOptions {
   readonly metrics: Metrics;
   /** Saves verified snapshots, and lists them. */
   readonly backups: Backups;
+  readonly usage: Usages;
   /** Records the actions of the windows. */
   readonly commands: CommandLog;
 }
@@ -126,6 +128,7 @@ export async function openServices(
   const timelines = parts.add(new Timelines(clusters, connections));
   const metrics = parts.add(new Metrics(connections, (id) => remotes.recordOf(id)?.metricsUrls));
   const backups = new Backups({ dataFolder, connections, clusters, remotes, jobs, commands, log });
+  const usage = parts.add(new Usages({ connections, sources, jobs, log }));
   return {
     ...options,
     info: appInfo(options),
@@ -147,6 +150,7 @@ export async function openServices(
     recordings: parts.add(new Recordings(join(dataFolder, 'recordings'), timelines)),
     metrics,
     backups,
+    usage,
     commands,
   };
 }

@@ -1,11 +1,10 @@
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
-import { Usages } from './usages';
+import type { Usages } from './usages';
 
 /** Registers the area that measures what fills a cluster. */
-export function usageArea(needs: ConstructorParameters<typeof Usages>[0], os: Implementer['usage']) {
-  const usage = new Usages(needs);
+export function usageArea({ usage }: { readonly usage: Usages }, os: Implementer['usage']) {
   const router = {
     watch: os.watch.handler(({ input, signal }) => serveLive(usage.state(input.connection), signal)),
     scan: os.scan.handler(({ input }) => ({ job: usage.start(input).id })),

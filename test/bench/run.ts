@@ -20,6 +20,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   table: async () => (await import('./scale/table')).table(),
   snapshot: async () => (await import('./snapshot')).snapshot(),
   offline: async () => (await import('./offline')).offline(),
+  usage: async () => (await import('./transfer/usage')).usage(),
   overview: async () => (await import('./overview')).overview(),
   search: async () => (await import('./scale/search')).search(),
   timeline: async () => (await import('./timeline')).timeline(),
