@@ -89,3 +89,8 @@ function patchOf(version: string): number {
 export function needsSnapshot(written: string | null, version: string): boolean {
   return written !== null && compareMinors(version, '3.6') === 0 && compareMinors(written, version) < 0;
 }
+
+/** Whether etcd `version` may panic at those requests. */
+export function panicsAtOldLog(version: string): boolean {
+  return compareMinors(version, '3.7') === 0 && patchOf(version) < 5;
+}

@@ -1,6 +1,8 @@
-import { writeFile } from 'node:fs/promises';
+import { symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LinkFault, LinkTrouble } from '../../src-shared/contract/links';
+import { silentLog } from '../../src-main/base/log';
+import { Jobs } from '../../src-main/jobs/jobs';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
 import { until } from './until';
 
@@ -55,6 +57,12 @@ export const localTasks = {
     await clusters.onData(id, 'n1', 'keepCopy');
     const folder = nodesOf(clusters)[0]?.folder ?? '';
     await clusters.restore(id, join(folder, 'data-copy', 'member', 'snap', 'db'));
+  },
+  'upgrade etcd': async (clusters, id) => {
+    const { folder = '', etcdPath: own = '', version = '' } = clusters.state.value.clusters[0] ?? {};
+    const etcdPath = join(folder, 'other-etcd');
+    await symlink(own, etcdPath);
+    await clusters.rollEtcd(id, { etcdPath, version }, { jobs: new Jobs({ log: silentLog }) });
   },
 } satisfies Record<string, Task>;
 

@@ -26,7 +26,7 @@ export function chosen({ folder, version }: EtcdFolder): Chosen {
 export class RollingCluster {
   readonly jobs = new Jobs({ log: silentLog });
 
-  private constructor(
+  constructor(
     readonly fixture: LocalFixture,
     public clusters: LocalClusters,
     readonly id: string,

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { isServing } from '@shared/contract/nodes';
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
+import { restoreRequest } from '../../connection/backups';
 import { t } from '../../i18n/text';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import { registerLocalCommands } from './commands';
-import ChangeEtcd from './create/ChangeEtcd.vue';
 import EditTuning from './create/EditTuning.vue';
 import { useClusters, type Question } from './state/clusters';
 import { provideLocalRemedies } from './remedies';
@@ -20,6 +20,7 @@ import RecoverCluster from './recovery/RecoverCluster.vue';
 import RestoreSnapshot from './recovery/RestoreSnapshot.vue';
 import ClusterCredentials from './security/ClusterCredentials.vue';
 import SignIn from './security/SignIn.vue';
+import ChangeEtcd from './upgrade/ChangeEtcd.vue';
 import { useNodes } from './node/use-nodes';
 import NameDialog from './NameDialog.vue';
 
@@ -27,6 +28,9 @@ import NameDialog from './NameDialog.vue';
 const clusters = useClusters();
 registerLocalCommands();
 provideLocalRemedies();
+watch(restoreRequest, (request) => {
+  if (request) clusters.asking = { about: 'restore', cluster: request.cluster };
+});
 
 const asked = computed(() => clusters.clusters.find(({ id }) => id === clusters.asking?.cluster) ?? null);
 const { cluster: shown, nodes, health, hasQuorum } = useNodes();

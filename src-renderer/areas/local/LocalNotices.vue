@@ -4,6 +4,7 @@ import LeftByDrill from './LeftByDrill.vue';
 import LosingData from './node/LosingData.vue';
 import UnprotectedNodes from './faults/UnprotectedNodes.vue';
 import RecoveryUndone from './recovery/RecoveryUndone.vue';
+import RollingNotice from './upgrade/RollingNotice.vue';
 import UnreadableClusters from './UnreadableClusters.vue';
 
 /** What the user should know about the clusters of this machine, above the cluster that is shown. */
@@ -14,6 +15,7 @@ import UnreadableClusters from './UnreadableClusters.vue';
   <UnreadableClusters />
   <RecoveryUndone />
   <EtcdChanged />
+  <RollingNotice />
   <UnprotectedNodes />
   <LeftByDrill />
 </template>

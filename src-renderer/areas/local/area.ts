@@ -1,3 +1,4 @@
+import { defineAsyncComponent } from 'vue';
 import type { Area } from '../../navigation/area';
 import EmptyClusters from './EmptyClusters.vue';
 import { localKind } from './local-kind';
@@ -10,4 +11,5 @@ export const localArea: Area = {
   clusterKind: localKind,
   start: EmptyClusters,
   notice: LocalNotices,
+  storageSection: defineAsyncComponent(() => import('./recovery/KeptFolders.vue')),
 };

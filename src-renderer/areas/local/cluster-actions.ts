@@ -25,6 +25,7 @@ import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { Action } from '../../actions/action';
 import { type Actions, useActions } from '../../actions/use-actions';
+import { backUpAction } from '../../connection/backups';
 import { engineInfo } from '../../rpc/engine';
 import { copyAnnounced } from '../../words/announce';
 import { linksDisabledReason } from './faults/disabled-reason';
@@ -37,6 +38,7 @@ import { useClusters, type ClusterQuestion } from './state/clusters';
 export const menuOfCluster: readonly string[] = [
   'addNode',
   'recover',
+  'backUp',
   'restore',
   'split',
   'links',
@@ -177,6 +179,7 @@ export function useClusterActions(): Actions<Cluster> {
       applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && !hasQuorum.value),
       disabledReason: () => (hasQuorum.value ? t('local.recovery.node.notNeeded') : null),
     }),
+    backUpAction<Cluster>('members', ({ id }) => ({ kind: 'local', cluster: id })),
     asks('restore', {
       section: 'members',
       title: () => t('local.header.restore'),
@@ -223,7 +226,10 @@ export function useClusterActions(): Actions<Cluster> {
       section: 'shape',
       title: () => t('local.header.etcd'),
       icon: Replace,
-      disabledReason: whileRunning,
+      disabledReason: (cluster) => {
+        if (cluster.busy === 'upgrading') return t('local.rolling.underWay');
+        return cluster.rolling && isRunning(cluster) ? t('local.rolling.finishFirst') : null;
+      },
     }),
     asks('tuning', {
       section: 'shape',

@@ -3,6 +3,7 @@ import faults from './local/faults';
 import members from './local/members';
 import recovery from './local/recovery';
 import trouble from './local/troubles';
+import upgrade from './local/upgrade';
 
 /** The clusters of this machine. Plural forms stand side by side with a bar between: one, then many. */
 export default {
@@ -76,7 +77,7 @@ export default {
     kept: 'Stays running',
     keptHint: 'Its nodes keep running when Quorate closes',
     new: 'New cluster…',
-    etcd: 'Change etcd…',
+    etcd: 'Upgrade etcd…',
     tuning: 'Edit settings…',
     etcdRunning: 'Stop the cluster first',
     rename: 'Rename…',
@@ -302,6 +303,7 @@ export default {
   trouble,
 
   ...dialogs,
+  ...upgrade,
 
   /** Where another area needs the cluster. */
   stopped: {
@@ -323,7 +325,7 @@ export default {
     startRest: 'Start stopped nodes',
     rename: 'Rename cluster…',
     duplicate: 'Duplicate cluster…',
-    etcd: 'Change etcd of cluster…',
+    etcd: 'Upgrade or downgrade etcd of cluster…',
     tuning: 'Edit settings of cluster…',
     addNode: 'Add a node to the cluster…',
     recover: 'Recover the cluster from one node…',

@@ -2,6 +2,7 @@
 import { type Cluster, quotaOf, type SnapshotFile } from '@shared/contract/local';
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
 import PathField from '../../../app/PathField.vue';
+import { restoreRequest } from '../../../connection/backups';
 import { t } from '../../../i18n/text';
 import UnfinishedJobs from '../../../jobs/UnfinishedJobs.vue';
 import { failureOf } from '../../../rpc/failure';
@@ -97,6 +98,17 @@ async function confirm(): Promise<void> {
   if (failureOf(failed.value)?.code === 'SNAPSHOT_CHANGED') found.value = null;
   if (failed.value === null) open.value = false;
 }
+
+watch(
+  [open, restoreRequest],
+  () => {
+    const request = restoreRequest.value;
+    if (!open.value || request?.cluster !== cluster.id) return;
+    restoreRequest.value = null;
+    choose(request.path);
+  },
+  { immediate: true },
+);
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 import type { LinkFault } from '@shared/contract/links';
 import { defaultTuning } from '@shared/contract/local';
-import type { CreateCluster } from '@shared/contract/local';
+import type { CreateCluster, KeptFolder } from '@shared/contract/local';
 import type { FailureTitle } from '../../../actions/pending-actions';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
@@ -163,6 +163,18 @@ export function actions({ busy, act, run, select }: Runner) {
     /** Gives a stopped cluster another etcd, by its path. */
     setEtcd: (cluster: string, etcdPath: string, version: string) =>
       act(`etcd ${cluster}`, () => engine.local.setEtcd({ cluster, etcdPath, version })),
+    /** Starts the job that gives a running cluster another etcd; see the contract. */
+    rollEtcd: (input: Parameters<typeof engine.local.rollEtcd>[0]) =>
+      act(`etcd ${input.cluster}`, () => engine.local.rollEtcd(input)),
+    /** Deletes folders that restores have kept, up to the first failure. */
+    deleteKept: (cluster: string, folders: readonly KeptFolder[]) =>
+      run(
+        `kept ${cluster}`,
+        async () => {
+          for (const { node, folder } of folders) await engine.local.deleteKept({ cluster, node, folder });
+        },
+        t('local.kept.failed'),
+      ),
     /** Reads the data version again. A failure keeps the last known version. */
     lookAtData: (cluster: string) => act(`data ${cluster}`, () => engine.local.lookAtData({ cluster })),
     duplicate: async (cluster: string, name: string) => {

@@ -6,7 +6,7 @@ import { t } from '../../../i18n/text';
 import { actions } from './actions';
 import { isRecovered } from './recovered';
 import { showConnection } from '../../../navigation/show-connection';
-import { openArea } from '../../../navigation/shown-area';
+import { openClusterTab } from '../../../navigation/cluster-tab';
 import { useClusterFeed } from '../../../connection/local-feed';
 import type { Outcome } from '../../../rpc/outcome';
 import { announceFailure } from '../../../words/announce';
@@ -43,7 +43,7 @@ export const useClusters = defineStore('clusters', () => {
   /** Shows this cluster and its ring, now or as soon as it is known; this window remembers it. */
   function select(id: string): void {
     showConnection({ kind: 'local', cluster: id });
-    openArea('members');
+    openClusterTab('overview');
   }
 
   const { busy, act, run } = usePendingActions();

@@ -69,6 +69,9 @@ export default {
       'The data was written by etcd {written}. etcd advises this step before {version}: without it, members that were removed long ago can come back.',
     snapshots:
       'The first run takes Raft snapshots all the time, which slows writes until the nodes restart. Without a snapshot, early releases of etcd 3.7 could not start with this data later.',
+    final: 'Once all nodes have run with it, etcd has no downgrade to {from}.',
+    writeFirst: 'If you added a member with etcdctl, write a key first. Otherwise that member can be lost.',
+    panics: 'etcd {version} can panic on data that began with 3.5. Prefer 3.7.5 or later.',
     v2: 'etcd {version} does not start with v2 keys',
     v2Why:
       'The v2 API is enabled in this cluster. If you wrote keys with it, keep the current etcd. To update without the v2 keys, save a snapshot and restore it first: it has only the v3 keys.',

@@ -34,11 +34,11 @@ export default {
   },
   'binary-missing': {
     what: 'The etcd binary it runs with no longer exists.',
-    next: 'Put it back, or choose another one in the cluster’s menu: “Change etcd…”.',
+    next: 'Put it back, or choose another one in the cluster’s menu: “Upgrade etcd…”.',
   },
   'binary-too-old': {
     what: 'The etcd binary is too old for this data or these flags.',
-    next: 'Choose a newer one in the cluster’s menu: “Change etcd…”.',
+    next: 'Choose a newer one in the cluster’s menu: “Upgrade etcd…”.',
   },
   'disk-full': {
     what: 'The disk is full: etcd could not write.',
@@ -62,11 +62,11 @@ export default {
   },
   'version-mismatch': {
     what: 'Its version of etcd does not fit the cluster or the data.',
-    next: 'Stop the cluster, then choose the etcd that wrote its data in the cluster’s menu: “Change etcd…”.',
+    next: 'Stop the cluster, then choose the etcd that wrote its data in the cluster’s menu: “Upgrade etcd…”.',
   },
   'v2-keys': {
     what: 'Its data has keys of the old v2 API, and etcd 3.6 and later do not start with them.',
-    next: 'Go back to etcd 3.5 in the cluster’s menu: “Change etcd…”. To update without the v2 keys, save a snapshot with 3.5 and restore it first: it has only the v3 keys.',
+    next: 'Go back to etcd 3.5 in the cluster’s menu: “Upgrade etcd…”. To update without the v2 keys, save a snapshot with 3.5 and restore it first: it has only the v3 keys.',
   },
   'members-unreadable': {
     what: 'etcd cannot replay the membership changes in its log. With 3.6, that can happen after a change of --max-learners, or after a member took another member’s former peer port.',
@@ -74,7 +74,7 @@ export default {
   },
   'downgrade-enabled': {
     what: 'etcd 3.5 does not start while a downgrade to 3.4 is enabled.',
-    next: 'Stop the cluster and start it with etcd 3.6 (“Change etcd…” in its menu). Then open a terminal and type: etcdctl downgrade cancel',
+    next: 'Stop the cluster and start it with etcd 3.6 (“Upgrade etcd…” in its menu). Then open a terminal and type: etcdctl downgrade cancel',
   },
   'relay-port-taken': {
     what: 'Another program is using one of its ports, so clients or the other nodes cannot reach it.',

@@ -16,6 +16,7 @@ const calls = fakeEngine.local;
 fakeLive(calls.watch);
 fakeLive(fakeEngine.connections.watch);
 fakeLive(fakeEngine.jobs.watch);
+fakeLive(fakeEngine.members.watch);
 const { state: toolchain } = fakeLive(fakeEngine.toolchain.watch);
 enableAutoUnmount(afterEach);
 const tools = { etcdctl: null, etcdutl: null, clusters: [] };
@@ -206,6 +207,45 @@ describe('the dialog that changes the etcd of a cluster', () => {
 
   it('says when no etcd is installed', () => {
     expect(dialog(null).text()).toContain('there is none on this machine yet');
+  });
+});
+
+describe('the same dialog for a running cluster', () => {
+  const up = { kind: 'up', pid: 1, since: '2026-11-23T17:00:00.000Z' } as const;
+  async function chosen(to: EtcdInstall, ...states: Parameters<typeof sampleCluster>[0]) {
+    const wrapper = dialogOf({ nodes: sampleCluster(states).nodes, dataVersion: '3.6.14' }, own.path, own, to);
+    await wrapper.get('select').setValue(to.path);
+    return wrapper;
+  }
+
+  it('shows the steps, and starts a job with a backup', async () => {
+    calls.rollEtcd.mockResolvedValue({ job: 'j1' });
+    const wrapper = await chosen(newer, up, up, up);
+    expect(wrapper.get('ol').text()).toContain('restart with etcd 3.7.0');
+    expect(wrapper.text()).toContain('can panic');
+    expect(wrapper.text()).not.toContain('will pause');
+    await wrapper.get('form').trigger('submit');
+    const input = { cluster: 'c1', etcdPath: newer.path, version: '3.7.0', backUp: true };
+    expect(calls.rollEtcd).toHaveBeenCalledWith(input);
+  });
+
+  it.each([1, 2])('says that a cluster of %i pauses', async (size) => {
+    const wrapper = await chosen(newer, ...Array.from({ length: size }, () => up));
+    expect(wrapper.text()).toContain('The cluster will pause');
+  });
+
+  it('offers a downgrade by one minor version, and refuses more', async () => {
+    const wrapper = await chosen({ ...newer, version: '3.5.30' }, up, up, up);
+    expect(wrapper.get('li').text()).toContain('validates and enables the downgrade');
+    expect(wrapper.get('button[type=submit]').text()).toBe('Downgrade');
+    const refused = await chosen({ ...newer, version: '3.4.40' }, up, up, up);
+    expect(refused.text()).toContain('no downgrade from 3.6.14 to 3.4.40');
+  });
+
+  it('refuses while a node is down', async () => {
+    const wrapper = await chosen(newer, up, { kind: 'stopped' }, up);
+    expect(wrapper.text()).toContain('n2 does not serve');
+    expect(wrapper.get('button[type=submit]').attributes('disabled')).toBeDefined();
   });
 });
 

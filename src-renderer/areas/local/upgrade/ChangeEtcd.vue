@@ -1,25 +1,25 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, useId, watch } from 'vue';
-import type { FailureValue } from '@shared/contract/base/failures';
 import type { Cluster } from '@shared/contract/local';
-import { enablesV2, flagsFor } from '@shared/etcd/flags';
-import { compareMinors, needsSnapshot, updateOf } from '@shared/etcd/versions';
-import { formatList } from '../../../i18n/list';
+import { compareMinors } from '@shared/etcd/versions';
+import { dataRefusal, isSameEtcd, rollingRefusal } from '@shared/local/etcd-change';
+import { isRunning } from '@shared/local/running';
 import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import UiBanner from '../../../ui/UiBanner.vue';
 import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import { useToolchain } from '../../../toolchain/toolchain';
 import { useClusters } from '../state/clusters';
 import { useEtcdOptions } from '../../../toolchain/etcd-options';
 import NoEtcd from '../../../toolchain/NoEtcd.vue';
+import EtcdWarnings from './EtcdWarnings.vue';
+import RollingSteps from './RollingSteps.vue';
 
-/** Chooses another etcd for a stopped cluster: the remedy when its own is gone, broken or too old for its data. */
+/** Chooses another etcd for a cluster. A running one changes one node at a time, and a stopped one at its next start. */
 const { cluster } = defineProps<{ cluster: Cluster }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
@@ -60,42 +60,40 @@ const path = computed(() => {
 });
 const failure = computed(() => (failed.value?.path === path.value ? failed.value.error : null));
 const version = computed(() => options.value.find(({ value }) => value === path.value)?.label ?? '');
+const etcd = computed(() => ({ path: path.value, version: version.value }));
+/** After an unfinished change, its own etcd is new to some nodes. */
 const isNew = computed(
   () =>
     path.value !== '' &&
-    (path.value !== cluster.etcdPath || compareMinors(version.value, cluster.version) !== 0),
+    (cluster.rolling !== undefined || !isSameEtcd(etcd.value, { path: cluster.etcdPath, version: cluster.version })),
 );
-/** Whether the data may go to the chosen version, as the engine decides it. */
-const update = computed(() => (isNew.value ? updateOf(cluster.dataVersion, version.value) : null));
-const refusal = computed((): FailureValue | null => {
-  const told = { version: version.value, written: cluster.dataVersion ?? '' };
-  if (update.value?.kind === 'older') return { code: 'ETCD_DOWNGRADE', data: told };
-  if (update.value?.kind !== 'stepwise') return null;
-  return { code: 'ETCD_STEPWISE', data: { ...told, first: [...update.value.first] } };
+const rolls = computed(() => isRunning(cluster));
+const backUp = ref(true);
+/** As the engine decides it. */
+const refusal = computed(() => {
+  if (!isNew.value) return null;
+  return rolls.value ? rollingRefusal(cluster, etcd.value) : dataRefusal(cluster.dataVersion, version.value);
 });
-const isBack = computed(
-  () =>
-    path.value === cluster.etcdBefore?.path && compareMinors(version.value, cluster.etcdBefore.version) === 0,
-);
-const flagChanges = computed(() =>
-  isNew.value && !isBack.value ? flagsFor(cluster.tuning.extraFlags, version.value).changes : [],
-);
-const losesV2 = computed(() => enablesV2(flagChanges.value.map(({ from }) => from)));
+const isBack = computed(() => !rolls.value && cluster.etcdBefore !== null && isSameEtcd(etcd.value, cluster.etcdBefore));
+const submit = computed(() => {
+  const order = version.value.localeCompare(cluster.version, 'en', { numeric: true });
+  if (!rolls.value || (isNew.value && order === 0)) return t('local.etcd.submit');
+  return t(isNew.value && order < 0 ? 'local.rolling.downgrade' : 'local.rolling.upgrade');
+});
 
 async function confirm(): Promise<void> {
   if (!isNew.value || refusal.value) return;
-  const sent = path.value;
-  const changedTo = version.value;
-  const outcome = await clusters.setEtcd(cluster.id, sent, changedTo);
-  if (outcome.ok) {
-    open.value = false;
-    showToast({
-      tone: 'ok',
-      title: t('local.etcd.done', { name: cluster.name, version: changedTo }),
-    });
-  } else if (outcome.error !== null) {
-    failed.value = { path: sent, error: outcome.error };
+  const [{ id, name }, sent, isJob] = [cluster, etcd.value, rolls.value];
+  const outcome = await (isJob
+    ? clusters.rollEtcd({ cluster: id, etcdPath: sent.path, version: sent.version, backUp: backUp.value })
+    : clusters.setEtcd(id, sent.path, sent.version));
+  if (!outcome.ok) {
+    if (outcome.error !== null) failed.value = { path: sent.path, error: outcome.error };
+    return;
   }
+  open.value = false;
+  if (isJob) clusters.select(id);
+  else showToast({ tone: 'ok', title: t('local.etcd.done', { name, version: sent.version }) });
 }
 </script>
 
@@ -103,8 +101,7 @@ async function confirm(): Promise<void> {
   <UiDialog
     v-model:open="open"
     :title="t('local.etcd.title', { name: cluster.name })"
-    :description="t('local.etcd.text')"
-    size="sm"
+    :description="rolls ? t('local.rolling.text', { version: cluster.version }) : t('local.etcd.text')"
   >
     <NoEtcd v-if="toolchain.ready === false" />
     <form v-else :id="form" class="flex flex-col gap-3" @submit.prevent="confirm">
@@ -119,29 +116,10 @@ async function confirm(): Promise<void> {
       </UiField>
       <p class="font-mono text-xs break-all text-ink-muted select-text">{{ path }}</p>
       <UiFailure v-if="failure ?? refusal" :error="failure ?? refusal" />
-      <UiBanner
-        v-else-if="update?.kind === 'advised'"
-        tone="warn"
-        :title="t('local.etcd.advised', { first: formatList(update.first) })"
-        :text="t('local.etcd.advisedWhy', { written: cluster.dataVersion ?? '', version })"
-      />
-      <p v-if="isNew && needsSnapshot(cluster.dataVersion, version)" class="text-xs text-ink-muted">
-        {{ t('local.etcd.snapshots') }}
-      </p>
-      <UiBanner
-        v-if="losesV2"
-        tone="warn"
-        :title="t('local.etcd.v2', { version })"
-        :text="t('local.etcd.v2Why')"
-      />
-      <p v-if="isBack" class="text-xs text-ink-muted">{{ t('local.etcd.flagsBack', { version }) }}</p>
-      <UiBanner v-if="flagChanges.length > 0" tone="info" :title="t('local.etcd.flags', { version })">
-        <ul class="mt-1 flex flex-col gap-1 break-words select-text">
-          <li v-for="{ from, to } in flagChanges" :key="from">
-            {{ to === null ? t('local.etcd.flagGone', { from }) : t('local.etcd.flagTo', { from, to }) }}
-          </li>
-        </ul>
-      </UiBanner>
+      <template v-if="isNew && !refusal">
+        <RollingSteps v-if="rolls" v-model="backUp" :cluster="cluster" :version="version" />
+        <EtcdWarnings :cluster="cluster" :version="version" :is-back="isBack" />
+      </template>
     </form>
     <template #footer>
       <UiDialogCancel :sent="clusters.busy(`etcd ${cluster.id}`)" @leave="open = false" />
@@ -152,7 +130,7 @@ async function confirm(): Promise<void> {
         :busy="clusters.busy(`etcd ${cluster.id}`)"
         :disabled="!isNew || refusal !== null"
       >
-        {{ t('local.etcd.submit') }}
+        {{ submit }}
       </UiButton>
     </template>
   </UiDialog>

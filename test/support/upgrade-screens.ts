@@ -1,0 +1,65 @@
+import type { Page } from 'playwright-core';
+import { button, type Screen } from './screens';
+import { ClusterView } from './views/cluster-view';
+
+const CHANGES_WITHIN_MS = 120_000;
+
+/** Opens "Upgrade etcd…", and chooses the newest etcd but the cluster's own. */
+async function chooseOther(page: Page): Promise<void> {
+  await new ClusterView(page).choose('Upgrade etcd…');
+  await page.getByRole('dialog').getByRole('combobox').click();
+  await page.getByRole('option', { selected: false }).first().click();
+  await page.getByRole('dialog').getByText('hands over its leadership').waitFor();
+}
+
+/** A cluster of three that goes down by one version and up again. Needs two etcds, and no cluster before it. */
+export const upgradeScreens: readonly Screen[] = [
+  {
+    name: 'downgrade',
+    show: async ({ page }) => {
+      const view = new ClusterView(page);
+      await page.getByRole('navigation').getByRole('button', { name: 'Cluster' }).click();
+      await view.createWithOneClick();
+      await view.untilLed(3);
+      await chooseOther(page);
+    },
+  },
+  {
+    name: 'downgrade-unfinished',
+    show: async ({ page }) => {
+      await button(page, 'Downgrade').click();
+      await page.getByText(/^Waiting until n\d has caught up/).first().waitFor({ timeout: CHANGES_WITHIN_MS });
+      await button(page, 'Cancel').click();
+      await button(page, 'Finish the change').waitFor();
+    },
+  },
+  {
+    name: 'downgrade-running',
+    show: async ({ page }) => {
+      await button(page, 'Finish the change').click();
+      await page.getByText(/^Taking .* to etcd/).first().waitFor();
+    },
+  },
+  {
+    name: 'upgrade',
+    show: async ({ page }) => {
+      await page.getByText(/ runs etcd [\d.]+$/).first().waitFor({ timeout: CHANGES_WITHIN_MS });
+      await button(page, 'Dismiss').first().click();
+      await chooseOther(page);
+    },
+  },
+  {
+    name: 'old-data-folders',
+    show: async ({ page }) => {
+      await page.keyboard.press('Escape');
+      const view = new ClusterView(page);
+      await button(page, 'Stop').first().click();
+      await button(page, 'Start').first().waitFor();
+      await view.choose('Recover from one node…');
+      await page.getByRole('dialog').getByRole('button', { name: /^Recover/ }).click();
+      await page.getByRole('dialog').waitFor({ state: 'detached', timeout: CHANGES_WITHIN_MS });
+      await page.getByRole('tab', { name: 'Storage' }).click();
+      await page.getByRole('table', { name: 'Old data folders' }).scrollIntoViewIfNeeded();
+    },
+  },
+];
