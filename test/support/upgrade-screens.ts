@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { button, type Screen } from './screens';
+import { openArea } from './views/area';
 import { ClusterView } from './views/cluster-view';
 
 const CHANGES_WITHIN_MS = 120_000;
@@ -18,7 +19,7 @@ export const upgradeScreens: readonly Screen[] = [
     name: 'downgrade',
     show: async ({ page }) => {
       const view = new ClusterView(page);
-      await page.getByRole('navigation').getByRole('button', { name: 'Cluster' }).click();
+      await openArea(page, 'Cluster');
       await view.createWithOneClick();
       await view.untilLed(3);
       await chooseOther(page);
@@ -28,7 +29,10 @@ export const upgradeScreens: readonly Screen[] = [
     name: 'downgrade-unfinished',
     show: async ({ page }) => {
       await button(page, 'Downgrade').click();
-      await page.getByText(/^Waiting until n\d has caught up/).first().waitFor({ timeout: CHANGES_WITHIN_MS });
+      await page
+        .getByText(/^Waiting until n\d has caught up/)
+        .first()
+        .waitFor({ timeout: CHANGES_WITHIN_MS });
       await button(page, 'Cancel').click();
       await button(page, 'Finish the change').waitFor();
     },
@@ -37,13 +41,19 @@ export const upgradeScreens: readonly Screen[] = [
     name: 'downgrade-running',
     show: async ({ page }) => {
       await button(page, 'Finish the change').click();
-      await page.getByText(/^Taking .* to etcd/).first().waitFor();
+      await page
+        .getByText(/^Taking .* to etcd/)
+        .first()
+        .waitFor();
     },
   },
   {
     name: 'upgrade',
     show: async ({ page }) => {
-      await page.getByText(/ runs etcd [\d.]+$/).first().waitFor({ timeout: CHANGES_WITHIN_MS });
+      await page
+        .getByText(/ runs etcd [\d.]+$/)
+        .first()
+        .waitFor({ timeout: CHANGES_WITHIN_MS });
       await button(page, 'Dismiss').first().click();
       await chooseOther(page);
     },
@@ -56,7 +66,10 @@ export const upgradeScreens: readonly Screen[] = [
       await button(page, 'Stop').first().click();
       await button(page, 'Start').first().waitFor();
       await view.choose('Recover from one node…');
-      await page.getByRole('dialog').getByRole('button', { name: /^Recover/ }).click();
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: /^Recover/ })
+        .click();
       await page.getByRole('dialog').waitFor({ state: 'detached', timeout: CHANGES_WITHIN_MS });
       await page.getByRole('tab', { name: 'Storage' }).click();
       await page.getByRole('table', { name: 'Old data folders' }).scrollIntoViewIfNeeded();

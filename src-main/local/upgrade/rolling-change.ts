@@ -142,9 +142,10 @@ export class RollingChange {
     const before = nodes.map((node) => ({ node, etcd: this.#etcdOf(node) }));
     // A node that cannot start again must not end: it may still hold the last copy of its data.
     for (const node of nodes.filter(({ lives }) => lives)) await joinedCluster(node, this.#cluster.nodes);
-    for (const node of nodes) {
+    for (const { node, etcd } of before) {
       this.#report.step('restarting', { node: node.name, version: target.version });
-      await this.#restart(node, target);
+      // After a cancel it starts as it was, because the start of the last node cannot be taken back.
+      await this.#restart(node, () => (this.#report.signal.aborted ? etcd : target));
     }
     for (const { node, etcd } of before) {
       this.#report.step('catchingUp', { node: node.name });
@@ -163,16 +164,16 @@ export class RollingChange {
     const usable = await this.#parts.etcd.usable(etcd).catch(unlessFailure);
     if (!usable || !this.#cluster.record.rolling) return false;
     this.#report.step('goingBack', { node: node.name, version: etcd.version });
-    await this.#restart(node, etcd);
+    await this.#restart(node, () => etcd);
     return this.#waits.caughtUp(node);
   }
 
-  /** A node that could not be started shows why. */
-  async #restart(node: LocalNode, etcd: Etcd): Promise<void> {
+  /** Asks for the etcd once the node has ended. A node that could not be started shows why. */
+  async #restart(node: LocalNode, etcd: () => Etcd): Promise<void> {
     const { runner, etcd: chosen } = this.#parts;
     await node.notes.whileRestarting(async () => {
       if (node.lives) await runner.stopOne(node);
-      chosen.give(node.name, etcd);
+      chosen.give(node.name, etcd());
       await runner.start([node]).catch(unlessFailure);
     });
   }

@@ -18,22 +18,29 @@ const has = (kind: string) => (cluster: Cluster) =>
 it.for([
   ['stopping', 'go back'],
   ['starting', 'finish'],
-] as const)('an app that is killed while a node is %s knows each node’s etcd, and can %s', async ([kind, way]) => {
-  const fixture = await forTest(LocalFixture.make());
-  const engine = EngineProcess.start(bundle.file, fixture, 'upgrade etcd');
-  await engine.state(`a node is ${kind}`, ({ clusters }) => clusters.some(has(kind)));
-  await engine.crash();
-  const clusters = await fixture.open();
-  const cluster = new RollingCluster(fixture, clusters, clusters.state.value.clusters[0]?.id ?? '');
-  await until('no node is stopping', () => cluster.state.nodes.every(({ state }) => state.kind !== 'stopping'));
+] as const)(
+  'an app that is killed while a node is %s knows each node’s etcd, and can %s',
+  async ([kind, way]) => {
+    const fixture = await forTest(LocalFixture.make());
+    const engine = EngineProcess.start(bundle.file, fixture, 'upgrade etcd');
+    await engine.state(`a node is ${kind}`, ({ clusters }) => clusters.some(has(kind)));
+    await engine.crash();
+    const clusters = await fixture.open();
+    const cluster = new RollingCluster(fixture, clusters, clusters.state.value.clusters[0]?.id ?? '');
+    await until('no node is stopping', () =>
+      cluster.state.nodes.every(({ state }) => state.kind !== 'stopping'),
+    );
 
-  const { nodes, rolling } = cluster.state;
-  const other = { etcdPath: rolling?.path ?? '', version: fixture.etcd.version };
-  expect(rolling?.nodes).not.toHaveLength(0);
-  for (const { pid, command } of await fixture.processes()) {
-    const node = nodes.find((each) => pidOf(each) === pid);
-    expect(node).toBeDefined();
-    expect(JSON.stringify(command).includes(other.etcdPath)).toBe(rolling?.nodes.includes(node?.name ?? ''));
-  }
-  await cluster.roll(way === 'finish' ? other : chosen(fixture.etcd));
-});
+    const { nodes, rolling } = cluster.state;
+    const other = { etcdPath: rolling?.path ?? '', version: fixture.etcd.version };
+    expect(rolling?.nodes).not.toHaveLength(0);
+    for (const { pid, command } of await fixture.processes()) {
+      const node = nodes.find((each) => pidOf(each) === pid);
+      expect(node).toBeDefined();
+      expect(JSON.stringify(command).includes(other.etcdPath)).toBe(
+        rolling?.nodes.includes(node?.name ?? ''),
+      );
+    }
+    await cluster.roll(way === 'finish' ? other : chosen(fixture.etcd));
+  },
+);

@@ -33,7 +33,9 @@ const sizeOf = (some: readonly KeptFolder[]) => formatBytes(some.reduce((sum, { 
 const nameOf = ({ node, folder }: KeptFolder) => `${node}/${folder}`;
 const refusal = computed(() => {
   const cluster = clusters.current;
-  return cluster && (cluster.busy !== null || clusters.busy(`kept ${cluster.id}`)) ? t('local.kept.busy') : null;
+  return cluster && (cluster.busy !== null || clusters.busy(`kept ${cluster.id}`))
+    ? t('local.kept.busy')
+    : null;
 });
 
 const doomed = shallowRef<readonly KeptFolder[]>([]);
@@ -49,7 +51,11 @@ async function remove(): Promise<void> {
 </script>
 
 <template>
-  <section v-if="folders.length > 0 || failure" :aria-label="t('local.kept.title')" class="flex flex-col gap-2">
+  <section
+    v-if="folders.length > 0 || failure"
+    :aria-label="t('local.kept.title')"
+    class="flex flex-col gap-2"
+  >
     <div class="flex items-center gap-3">
       <h3 class="text-sm font-semibold">{{ t('local.kept.title') }}</h3>
       <span class="flex-1 text-ink-muted">{{ sizeOf(folders) }}</span>

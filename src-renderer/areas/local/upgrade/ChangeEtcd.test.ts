@@ -213,7 +213,12 @@ describe('the dialog that changes the etcd of a cluster', () => {
 describe('the same dialog for a running cluster', () => {
   const up = { kind: 'up', pid: 1, since: '2026-11-23T17:00:00.000Z' } as const;
   async function chosen(to: EtcdInstall, ...states: Parameters<typeof sampleCluster>[0]) {
-    const wrapper = dialogOf({ nodes: sampleCluster(states).nodes, dataVersion: '3.6.14' }, own.path, own, to);
+    const wrapper = dialogOf(
+      { nodes: sampleCluster(states).nodes, dataVersion: '3.6.14' },
+      own.path,
+      own,
+      to,
+    );
     await wrapper.get('select').setValue(to.path);
     return wrapper;
   }

@@ -65,7 +65,8 @@ const etcd = computed(() => ({ path: path.value, version: version.value }));
 const isNew = computed(
   () =>
     path.value !== '' &&
-    (cluster.rolling !== undefined || !isSameEtcd(etcd.value, { path: cluster.etcdPath, version: cluster.version })),
+    (cluster.rolling !== undefined ||
+      !isSameEtcd(etcd.value, { path: cluster.etcdPath, version: cluster.version })),
 );
 const rolls = computed(() => isRunning(cluster));
 const backUp = ref(true);
@@ -74,7 +75,9 @@ const refusal = computed(() => {
   if (!isNew.value) return null;
   return rolls.value ? rollingRefusal(cluster, etcd.value) : dataRefusal(cluster.dataVersion, version.value);
 });
-const isBack = computed(() => !rolls.value && cluster.etcdBefore !== null && isSameEtcd(etcd.value, cluster.etcdBefore));
+const isBack = computed(
+  () => !rolls.value && cluster.etcdBefore !== null && isSameEtcd(etcd.value, cluster.etcdBefore),
+);
 const submit = computed(() => {
   const order = version.value.localeCompare(cluster.version, 'en', { numeric: true });
   if (!rolls.value || (isNew.value && order === 0)) return t('local.etcd.submit');
@@ -117,7 +120,13 @@ async function confirm(): Promise<void> {
       <p class="font-mono text-xs break-all text-ink-muted select-text">{{ path }}</p>
       <UiFailure v-if="failure ?? refusal" :error="failure ?? refusal" />
       <template v-if="isNew && !refusal">
-        <RollingSteps v-if="rolls" v-model="backUp" :cluster="cluster" :version="version" />
+        <RollingSteps
+          v-if="rolls"
+          v-model="backUp"
+          :cluster="cluster"
+          :version="version"
+          :can-go-back="path !== cluster.etcdPath && usable(cluster.etcdPath)"
+        />
         <EtcdWarnings :cluster="cluster" :version="version" :is-back="isBack" />
       </template>
     </form>

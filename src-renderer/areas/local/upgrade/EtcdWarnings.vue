@@ -1,7 +1,14 @@
 <script setup lang="ts">
 import type { Cluster } from '@shared/contract/local';
 import { enablesV2, flagsFor } from '@shared/etcd/flags';
-import { canStepBack, compareMinors, minorName, needsSnapshot, panicsAtOldLog, updateOf } from '@shared/etcd/versions';
+import {
+  canStepBack,
+  compareMinors,
+  minorName,
+  needsSnapshot,
+  panicsAtOldLog,
+  updateOf,
+} from '@shared/etcd/versions';
 import { computed } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
@@ -15,7 +22,9 @@ const isUp = computed(() => compareMinors(version, written.value) > 0);
 const flagChanges = computed(() => (isBack ? [] : flagsFor(cluster.tuning.extraFlags, version).changes));
 const notes = computed(() =>
   [
-    isUp.value && !canStepBack(version, written.value) && t('local.etcd.final', { from: minorName(written.value) }),
+    isUp.value &&
+      !canStepBack(version, written.value) &&
+      t('local.etcd.final', { from: minorName(written.value) }),
     isUp.value && compareMinors(written.value, '3.4') === 0 && t('local.etcd.writeFirst'),
     needsSnapshot(cluster.dataVersion, version) && t('local.etcd.snapshots'),
     isUp.value && panicsAtOldLog(version) && t('local.etcd.panics', { version }),

@@ -34,7 +34,9 @@ const unfinished = computed(() => {
   const names = withoutRemoved(shown.nodes).map((node) => node.name);
   const have = (etcd: string, isNew: boolean) => {
     const nodes = names.filter((node) => rolling.nodes.includes(node) === isNew);
-    return nodes.length > 0 ? t('local.rolling.have', { nodes: formatList(nodes), version: etcd }, nodes.length) : [];
+    return nodes.length > 0
+      ? t('local.rolling.have', { nodes: formatList(nodes), version: etcd }, nodes.length)
+      : [];
   };
   const enabled = compareMinors(rolling.version, version) < 0 ? t('local.rolling.enabled') : [];
   return {
@@ -55,7 +57,12 @@ watch(
 async function go(way: 'forward' | 'back'): Promise<void> {
   if (!unfinished.value) return;
   const { path, version } = unfinished.value[way];
-  const outcome = await clusters.rollEtcd({ cluster: unfinished.value.id, etcdPath: path, version, backUp: false });
+  const outcome = await clusters.rollEtcd({
+    cluster: unfinished.value.id,
+    etcdPath: path,
+    version,
+    backUp: false,
+  });
   failure.value = outcome.ok ? null : outcome.error;
 }
 </script>
@@ -66,7 +73,9 @@ async function go(way: 'forward' | 'back'): Promise<void> {
     <UiBanner v-if="unfinished" tone="warn" :title="unfinished.title" :text="unfinished.text">
       <UiFailure v-if="failure" class="mt-2" :error="failure" />
       <template #actions>
-        <UiButton size="sm" :disabled="isWaiting" @click="go('forward')">{{ t('local.rolling.finish') }}</UiButton>
+        <UiButton size="sm" :disabled="isWaiting" @click="go('forward')">{{
+          t('local.rolling.finish')
+        }}</UiButton>
         <UiButton size="sm" :icon="Undo2" :disabled="isWaiting" @click="go('back')">
           {{ t('local.etcd.back', { before: unfinished.back.version }) }}
         </UiButton>

@@ -11,7 +11,12 @@ import UiSwitch from '../../../ui/form/UiSwitch.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 
 /** What happens when the shown cluster goes to etcd `version` while it runs. The model says whether a backup comes first. */
-const { cluster, version } = defineProps<{ cluster: Cluster; version: string }>();
+const { cluster, version, canGoBack } = defineProps<{
+  cluster: Cluster;
+  version: string;
+  /** Whether its present etcd is still installed. */
+  canGoBack: boolean;
+}>();
 const backUp = defineModel<boolean>({ required: true });
 const members = useMembers();
 const voters = computed(() => voterNodes(cluster.nodes).length);
@@ -33,12 +38,18 @@ const steps = computed(() => {
   <ol class="flex list-decimal flex-col gap-1 pl-5" :aria-label="t('jobs.steps')">
     <li v-for="step in steps" :key="step">{{ step }}</li>
   </ol>
-  <p class="text-xs text-ink-muted">{{ t('local.rolling.safe', { before: cluster.version }) }}</p>
+  <p class="text-xs text-ink-muted">
+    {{ t(canGoBack ? 'local.rolling.safe' : 'local.rolling.unsafe', { before: cluster.version }) }}
+  </p>
   <UiBanner
     v-if="voters < 3"
     tone="warn"
     :title="t('local.rolling.pauses')"
     :text="t('local.rolling.pausesWhy', {}, voters)"
   />
-  <UiBanner v-if="outsideOf(members.state).length > 0" tone="warn" :title="t('local.etcd.outside', { version })" />
+  <UiBanner
+    v-if="outsideOf(members.state).length > 0"
+    tone="warn"
+    :title="t('local.etcd.outside', { version })"
+  />
 </template>

@@ -10,6 +10,7 @@ export default {
     leader: '{node} hands over its leadership, and restarts last.',
     onlyVoter: '{node} restarts with etcd {version}.',
     safe: 'A node that does not come up goes back to etcd {before}, and the change stops there.',
+    unsafe: 'etcd {before} is no longer installed, so a node that does not come up cannot go back to it.',
     pauses: 'The cluster will pause',
     pausesWhy:
       'It has one voting node, so it does not serve while that restarts. | It has two voting nodes, so it has no quorum while either restarts.',
