@@ -13,7 +13,7 @@ import {
   rangeOperation,
   txn,
 } from '../../../src-main/etcd/calls/kv';
-import { leaseTimeToLive, listLeases } from '../../../src-main/etcd/calls/lease';
+import { grantLease, leaseTimeToLive, listLeases } from '../../../src-main/etcd/calls/lease';
 import type { EtcdClient } from '../../../src-main/etcd/client/client';
 import { pinnedTo } from '../../../src-main/etcd/client/pinned';
 import { type RangeRequestSchema, RangeResponseSchema } from '../../../src-main/etcd/gen/kv_pb';
@@ -180,6 +180,15 @@ describe.each(etcdFolders())('a snapshot of etcd $version, opened without a serv
   });
 
   if (!isLast(etcd)) return;
+
+  it('lists its leases in the order in which they would expire', async () => {
+    const { cluster, live } = await started();
+    for (const [at, ttl] of [900, 300, 600].entries()) await grantLease(live, { id: BigInt(at + 1), ttl });
+    const { offline } = await open(await save(cluster));
+    expect(await listLeases(offline)).toEqual([2n, 3n, 1n]);
+    expect(await leaseTimeToLive(offline, 2n)).toMatchObject({ ttl: 300, grantedTtl: 300 });
+    await expect(leaseTimeToLive(offline, 4n)).rejects.toMatchObject({ code: 'LEASE_NOT_FOUND' });
+  });
 
   it('lists thousands of keys, sorts them, and replays large values', async () => {
     const { cluster, node, live } = await started();

@@ -22,6 +22,7 @@ export interface Database {
   readonly hasChecksum: boolean;
   /** The last Raft entry that it has. */
   readonly appliedIndex: bigint;
+  /** In the order in which they would expire, as etcd's leader lists them. */
   readonly leases: ReadonlyMap<bigint, StoredLease>;
   /** Whether the file was written to since it was opened. */
   hasChanged(): boolean;
@@ -103,5 +104,5 @@ function leasesIn(descriptor: number): Map<bigint, StoredLease> {
     }
     leases.set(id.readBigInt64BE(0), { grantedTtl, ttl: remaining > 0n ? remaining : grantedTtl });
   });
-  return leases;
+  return new Map([...leases].sort(([, one], [, other]) => Number(one.ttl - other.ttl)));
 }
