@@ -45,7 +45,7 @@ export function backupsArea(needs: AreaNeeds, os: Implementer['backups']) {
       await refuseTaken(path, target.existing);
       return { job: backups.start(connection, { ...target, path }).id };
     }),
-    remove: os.remove.handler(({ input }) => backups.remove(input.backup)),
+    remove: os.remove.handler(async ({ input }) => void (await backups.remove(input.backup))),
     download: os.download.handler(async ({ input, context: { downloads } }) => {
       if (!downloads)
         throw new Failure('UNSUPPORTED_HERE', { action: 'choose-file', platform: process.platform });
@@ -69,7 +69,7 @@ export function backupsArea(needs: AreaNeeds, os: Implementer['backups']) {
 }
 
 function describe(
-  { backups: { catalogue, folder }, connections }: AreaNeeds,
+  { backups: { catalogue }, connections }: AreaNeeds,
   scheduler: Scheduler,
 ): BackupsState {
   const listed = catalogue.records.value.backups.map((backup) => ({
@@ -77,7 +77,8 @@ function describe(
     isMissing: catalogue.missing.value.has(backup.id),
     isOrphan: !backup.connection || !connections.has(backup.connection),
   }));
-  return { folder, backups: listed.toReversed(), schedules: scheduler.schedules, problem: catalogue.problem };
+  const { folder, problem } = catalogue;
+  return { folder, backups: listed.toReversed(), schedules: scheduler.schedules, problem };
 }
 
 function stateOf(to: ConnectionRef, { connections, clusters }: AreaNeeds): 'ready' | 'stopped' | 'gone' {

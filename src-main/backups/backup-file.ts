@@ -28,10 +28,12 @@ export async function isSameFile({ path, bytes, sha256 }: Backup): Promise<boole
   }
 }
 
-/** Deletes a backup's file, but no other file that has taken its name. Throws as `fileFailure`. */
-export async function deleteFile(backup: Backup): Promise<void> {
+/** Deletes a backup's file, but no other file that has taken its name. Returns whether it did. Throws as `fileFailure`. */
+export async function deleteFile(backup: Backup): Promise<boolean> {
   const { path } = backup;
-  if (await isSameFile(backup)) await withFileFailures(path, 'delete', () => rm(path, { force: true }));
+  if (!(await isSameFile(backup))) return false;
+  await withFileFailures(path, 'delete', () => rm(path, { force: true }));
+  return true;
 }
 
 /** A path in `folder` that no file has and that is not `taken`. */

@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { backupName } from '@shared/backup-name';
 import type { Backup, BackupTarget } from '@shared/contract/backups';
@@ -42,12 +41,9 @@ interface ScheduleTarget {
 /** Saves verified snapshots of connections, and keeps the list of them. */
 export class Backups {
   readonly catalogue: Catalogue;
-  /** Where backups go unless the user names another place. */
-  readonly folder: string;
   readonly #cleaned: Promise<unknown>;
 
   constructor(private readonly needs: BackupsNeeds) {
-    this.folder = join(needs.dataFolder, 'backups');
     this.catalogue = new Catalogue(needs.dataFolder, needs.log);
     const { unfinished } = this.catalogue.records.value;
     this.#cleaned = Promise.all(
@@ -115,12 +111,12 @@ export class Backups {
     throw new Failure('BACKUP_GONE', {});
   }
 
-  /** See `remove` of the contract. */
-  async remove(id: string): Promise<void> {
+  /** See `remove` of the contract. Returns whether a file was deleted. */
+  async remove(id: string): Promise<boolean> {
     const backup = this.#listed(id);
-    if (!backup) return;
-    await deleteFile(backup);
+    const wasDeleted = backup !== undefined && (await deleteFile(backup));
     this.catalogue.forget(id);
+    return wasDeleted;
   }
 
   #listed(id: string): Backup | undefined {
@@ -155,7 +151,7 @@ export class Backups {
   }
 
   async #ownFolder(): Promise<string> {
-    const { folder } = this;
+    const { folder } = this.catalogue;
     assertFolderIsOurs(folder);
     await withFileFailures(folder, 'create', () => mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER }));
     return folder;
@@ -168,7 +164,7 @@ export class Backups {
     const present = records.value.backups.filter(({ id }) => !missing.value.has(id));
     for (const { id, path } of surplusOf(present, newest, keep)) {
       await this.remove(id).then(
-        () => report.step('deleted', { path }),
+        (wasDeleted) => wasDeleted && report.step('deleted', { path }),
         () => report.step('notDeleted', { path }),
       );
     }

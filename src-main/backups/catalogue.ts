@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import type { Backup } from '@shared/contract/backups';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { errorText } from '../base/failure';
@@ -13,6 +13,8 @@ const MAX_MISSING = 200;
 
 /** The backups and schedules of all connections, kept in `backups.json`. */
 export class Catalogue {
+  /** Where backups go unless the user names another place. */
+  readonly folder: string;
   readonly #file: StoredFile<BackupRecords>;
   readonly #records: LiveValue<BackupRecords>;
   readonly #missing = new LiveValue<ReadonlySet<string>>(new Set());
@@ -23,7 +25,9 @@ export class Catalogue {
   ) {
     const path = join(dataFolder, 'backups.json');
     this.#file = new StoredFile({ path, format: backupsFormat, what: 'backups', log });
-    this.#records = new LiveValue(this.#file.content ?? { backups: [], schedules: [], unfinished: [] });
+    this.folder = resolve(dataFolder, 'backups');
+    const stored = this.#file.content ?? { backups: [], schedules: [], unfinished: [] };
+    this.#records = new LiveValue(withPaths(stored, (name) => resolve(this.folder, name)));
   }
 
   get records(): Live<BackupRecords> {
@@ -42,7 +46,7 @@ export class Catalogue {
   /** Makes a change that the user asked for. Throws as `StoredFile.write`, and then changes nothing. */
   change(parts: Partial<BackupRecords>): void {
     const records = { ...this.#records.value, ...parts };
-    this.#file.write(records);
+    this.#write(records);
     this.#records.value = records;
   }
 
@@ -50,7 +54,7 @@ export class Catalogue {
   note(parts: Partial<BackupRecords>): void {
     this.#records.value = { ...this.#records.value, ...parts };
     try {
-      this.#file.write(this.#records.value);
+      this.#write(this.#records.value);
     } catch (error) {
       this.log.warn('the list of backups could not be written', { reason: errorText(error) });
     }
@@ -73,4 +77,13 @@ export class Catalogue {
     for (const backup of this.#records.value.backups) if (!(await isPresent(backup))) missing.add(backup.id);
     this.#missing.value = missing;
   }
+
+  /** Files in the backups folder are stored by their names, so that they move with the data folder. */
+  #write(records: BackupRecords): void {
+    this.#file.write(withPaths(records, (path) => (dirname(path) === this.folder ? basename(path) : path)));
+  }
+}
+
+function withPaths(records: BackupRecords, convert: (path: string) => string): BackupRecords {
+  return { ...records, backups: records.backups.map((backup) => ({ ...backup, path: convert(backup.path) })) };
 }

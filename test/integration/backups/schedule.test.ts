@@ -30,7 +30,7 @@ beforeEach(async () => {
   kept({ dispose: () => rm(dataFolder, { recursive: true }) });
   const etcdctl = () => Promise.resolve(null);
   remotes = kept(new RemoteConnections({ dataFolder, secrets: null, intervalMs: () => 1000, etcdctl, log }));
-  const id = await remotes.save(draftOf(cluster.endpoints, { access: 'read-only', namespace: '/app/' }));
+  const id = await remotes.save(null, draftOf(cluster.endpoints, { access: 'read-only', namespace: '/app/' }));
   connection = { kind: 'remote', id };
   now = Date.now();
 });
@@ -73,7 +73,7 @@ it('a schedule backs up a read-only connection when it is due, and deletes only 
   expect(paths()).toHaveLength(3);
   expect(paths()).toContain(byUser);
   expect(paths()).not.toContain(first);
-  expect(await readdir(backups.folder)).toHaveLength(3);
+  expect(await readdir(backups.catalogue.folder)).toHaveLength(3);
   expect(await backups.latest(connection)).toMatchObject({ path: paths().at(-1), origin: 'schedule' });
 });
 
@@ -124,7 +124,16 @@ it('a file that has taken the name of a backup is never deleted', async () => {
 it('backups stay when their connection is deleted', async () => {
   const { backups, paths } = start();
   await backups.start(connection, { kind: 'folder' }).ended;
-  await remotes.remove(connection.id);
+  remotes.remove(connection.id);
   expect(start().paths()).toEqual(paths());
   expect(paths().map(existsSync)).toEqual([true]);
+});
+
+it('backups move with the data folder', async () => {
+  await start().backups.start(connection, { kind: 'folder' }).ended;
+  const old = dataFolder;
+  dataFolder = `${old}-moved`;
+  await rename(old, dataFolder);
+  kept({ dispose: () => rename(dataFolder, old) });
+  expect(start().paths().map(existsSync)).toEqual([true]);
 });
