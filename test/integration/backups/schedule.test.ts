@@ -134,6 +134,5 @@ it('backups move with the data folder', async () => {
   const old = dataFolder;
   dataFolder = `${old}-moved`;
   await rename(old, dataFolder);
-  kept({ dispose: () => rename(dataFolder, old) });
   expect(start().paths().map(existsSync)).toEqual([true]);
 });
