@@ -68,10 +68,7 @@ export function backupsArea(needs: AreaNeeds, os: Implementer['backups']) {
   return { router, retain: publish, dispose: () => parts.dispose() };
 }
 
-function describe(
-  { backups: { catalogue }, connections }: AreaNeeds,
-  scheduler: Scheduler,
-): BackupsState {
+function describe({ backups: { catalogue }, connections }: AreaNeeds, scheduler: Scheduler): BackupsState {
   const listed = catalogue.records.value.backups.map((backup) => ({
     ...backup,
     isMissing: catalogue.missing.value.has(backup.id),

@@ -85,5 +85,8 @@ export class Catalogue {
 }
 
 function withPaths(records: BackupRecords, convert: (path: string) => string): BackupRecords {
-  return { ...records, backups: records.backups.map((backup) => ({ ...backup, path: convert(backup.path) })) };
+  return {
+    ...records,
+    backups: records.backups.map((backup) => ({ ...backup, path: convert(backup.path) })),
+  };
 }

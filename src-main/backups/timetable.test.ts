@@ -30,7 +30,10 @@ it('a clock that was set far back does not stop the schedule', () => {
 });
 
 it('a late backup keeps the time of day, and an early one does not put off the next', () => {
-  expect(afterBackup({ ...daily, failedAt: iso(24) }, at(30))).toMatchObject({ dueAt: iso(48), failedAt: null });
+  expect(afterBackup({ ...daily, failedAt: iso(24) }, at(30))).toMatchObject({
+    dueAt: iso(48),
+    failedAt: null,
+  });
   expect(afterBackup(daily, at(10)).dueAt).toBe(iso(24));
 });
 

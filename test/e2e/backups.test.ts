@@ -32,7 +32,10 @@ async function backUp(): Promise<void> {
 }
 
 async function chooseForBackup(entry: string, within = section()): Promise<void> {
-  await within.getByRole('button', { name: /^Actions for the backup/ }).first().click();
+  await within
+    .getByRole('button', { name: /^Actions for the backup/ })
+    .first()
+    .click();
   await app.page.getByRole('menuitem', { name: entry }).click();
 }
 
@@ -51,11 +54,13 @@ it('a backup is taken from the menu, downloads in a browser, and outlives its co
     const [download] = await Promise.all([page.waitForEvent('download'), chooseForBackup('Download')]);
     expect(download.suggestedFilename()).toBe(name);
     expect(await readFile(await download.path())).toEqual(await readFile(join(folder(), name)));
-    expect((await page.request.get(download.url())).ok()).toBe(false);
+    expect(await page.evaluate(async (url) => (await fetch(url)).status, download.url())).toBe(404);
   }
 
   await new ClusterView(page).choose('Delete');
-  await dialog().getByRole('button', { name: /^Delete/ }).click();
+  await dialog()
+    .getByRole('button', { name: /^Delete/ })
+    .click();
   await page.getByText('The backups of prod are kept.').first().waitFor();
   await new Keyboard(page).command('Show all backups');
   await dialog().getByText('No connection').waitFor();
@@ -66,30 +71,36 @@ it('a backup is taken from the menu, downloads in a browser, and outlives its co
   await page.keyboard.press('Escape');
 });
 
-it('a local cluster is restored from its list, and a failed schedule is shown', { tags: ['long'] }, async () => {
-  const { page } = app;
-  const view = new ClusterView(page);
-  await view.createCustomised({ nodes: 1, quotaMiB: 64 });
-  await view.untilLed(1);
-  const etcdctl = etcdctlAt(firstEtcd().folder, [`http://127.0.0.1:${nodesIn(home)[0]?.clientPort}`]);
-  await etcdctl('put', 'colour', 'red');
-  await backUp();
-  await etcdctl('put', 'colour', 'blue');
-  await chooseForBackup('Restore…');
-  await dialog().getByRole('button', { name: /restore/i }).click();
-  await dialog().waitFor({ state: 'detached' });
-  expect(await etcdctl('get', 'colour')).toContain('red');
+it(
+  'a local cluster is restored from its list, and a failed schedule is shown',
+  { tags: ['long'] },
+  async () => {
+    const { page } = app;
+    const view = new ClusterView(page);
+    await view.createCustomised({ nodes: 1, quotaMiB: 64 });
+    await view.untilLed(1);
+    const etcdctl = etcdctlAt(firstEtcd().folder, [`http://127.0.0.1:${nodesIn(home)[0]?.clientPort}`]);
+    await etcdctl('put', 'colour', 'red');
+    await backUp();
+    await etcdctl('put', 'colour', 'blue');
+    await chooseForBackup('Restore…');
+    await dialog()
+      .getByRole('button', { name: /restore/i })
+      .click();
+    await dialog().waitFor({ state: 'detached' });
+    expect(await etcdctl('get', 'colour')).toContain('red');
 
-  await rm(folder(), { recursive: true });
-  await writeFile(folder(), '');
-  await new Keyboard(page).command('Schedule backups…');
-  await dialog().getByText('A schedule runs only while Quorate runs.').waitFor();
-  await press('Save');
-  const failed = page.getByRole('alert').filter({ hasText: 'The scheduled backup of' });
-  await failed.waitFor();
-  await rm(folder());
-  await failed.getByRole('button', { name: 'Try now' }).click();
-  await failed.waitFor({ state: 'detached' });
-  await section().getByText('Scheduled', { exact: true }).waitFor();
-  await section().getByText('File missing').waitFor();
-});
+    await rm(folder(), { recursive: true });
+    await writeFile(folder(), '');
+    await new Keyboard(page).command('Schedule backups…');
+    await dialog().getByText('A schedule runs only while Quorate runs.').waitFor();
+    await press('Save');
+    const failed = page.getByRole('alert').filter({ hasText: 'The scheduled backup of' });
+    await failed.waitFor();
+    await rm(folder());
+    await failed.getByRole('button', { name: 'Try now' }).click();
+    await failed.waitFor({ state: 'detached' });
+    await section().getByText('Scheduled', { exact: true }).waitFor();
+    await section().getByText('File missing').waitFor();
+  },
+);

@@ -10,7 +10,6 @@ import { t } from '../../i18n/text';
 import JobProgress from '../../jobs/JobProgress.vue';
 import { useJobs } from '../../jobs/jobs';
 import { titleOf } from '../../jobs/words';
-import { openClusterTab } from '../../navigation/cluster-tab';
 import { showConnection } from '../../navigation/show-connection';
 import { engine, engineInfo } from '../../rpc/engine';
 import UiButton from '../../ui/buttons/UiButton.vue';
@@ -74,7 +73,7 @@ const start = () =>
 
 function showList(): void {
   showConnection(connection);
-  openClusterTab('storage');
+  backups.show();
   emit('close');
 }
 </script>

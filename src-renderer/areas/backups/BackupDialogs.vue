@@ -5,7 +5,6 @@ import { backupRefusal, backupRequest } from '../../connection/backups';
 import { nameOf } from '../../connection/choice';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
-import { openClusterTab } from '../../navigation/cluster-tab';
 import { showToast } from '../../ui/overlays/toast';
 import { useBackups } from './store';
 
@@ -30,7 +29,7 @@ registerCommands(() => {
       disabledReason: () => backupRefusal(ref),
       run: () => (backupRequest.value = ref),
     },
-    { id: 'backups.show', title: t('backups.command.show'), group, run: () => openClusterTab('storage') },
+    { id: 'backups.show', title: t('backups.command.show'), group, run: backups.show },
     {
       id: 'backups.schedule',
       title: t('backups.command.schedule'),

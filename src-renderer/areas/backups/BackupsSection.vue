@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { CalendarClock, DatabaseBackup } from '@lucide/vue';
-import { computed } from 'vue';
+import { computed, useTemplateRef, watchPostEffect } from 'vue';
 import { backupRefusal, backupRequest } from '../../connection/backups';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
@@ -13,10 +13,17 @@ import { scheduleText } from './words';
 const connection = useConnection();
 const backups = useBackups();
 const schedule = computed(() => connection.ref && backups.scheduleOf(connection.ref));
+
+const section = useTemplateRef<HTMLElement>('section');
+watchPostEffect(() => {
+  if (!backups.isWanted || !section.value) return;
+  section.value.scrollIntoView({ block: 'nearest' });
+  backups.isWanted = false;
+});
 </script>
 
 <template>
-  <section v-if="connection.ref" class="flex flex-col gap-2" :aria-label="t('backups.title')">
+  <section v-if="connection.ref" ref="section" class="flex flex-col gap-2" :aria-label="t('backups.title')">
     <div class="flex flex-wrap items-center gap-2">
       <h3 class="mr-auto text-sm font-semibold">{{ t('backups.title') }}</h3>
       <UiButton size="sm" variant="ghost" @click="backups.isAllOpen = true">{{

@@ -2,6 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import { isSameConnection } from '../../connection/choice';
+import { openClusterTab } from '../../navigation/cluster-tab';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
 import { downloadUrl } from '../../ui/files';
@@ -12,8 +13,18 @@ export const useBackups = defineStore('backups', () => {
   const feed = useLive((signal) => engine.backups.watch({}, { signal }));
   const all = computed(() => feed.state.value?.backups ?? []);
   const schedules = computed(() => feed.state.value?.schedules ?? []);
+  /** Whether the list is to be scrolled into view. */
+  const isWanted = ref(false);
+
+  /** Opens the Storage tab at the backups. */
+  function show(): void {
+    isWanted.value = true;
+    openClusterTab('storage');
+  }
 
   return {
+    isWanted,
+    show,
     all,
     schedules,
     isKnown: computed(() => feed.state.value !== null),

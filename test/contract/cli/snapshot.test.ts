@@ -61,13 +61,17 @@ it('Ctrl+C leaves no file', { tags: ['long'] }, async () => {
   expect(await readdir(folder)).toEqual([]);
 });
 
-it('a killed engine leaves only a partial file, which its next start removes', { tags: ['long'] }, async () => {
-  const { home, server, folder, command } = await startSlowly();
-  server.child.kill('SIGKILL');
-  expect((await command.ended).code).toBe(2);
-  expect(await readdir(folder)).toEqual([expect.stringMatching(/\.partial$/)]);
+it(
+  'a killed engine leaves only a partial file, which its next start removes',
+  { tags: ['long'] },
+  async () => {
+    const { home, server, folder, command } = await startSlowly();
+    server.child.kill('SIGKILL');
+    expect((await command.ended).code).toBe(2);
+    expect(await readdir(folder)).toEqual([expect.stringMatching(/\.partial$/)]);
 
-  const next = await startServer(home.env());
-  kept({ dispose: async () => void (next.child.kill(), await next.ended) });
-  await expect.poll(() => readdir(folder)).toEqual([]);
-});
+    const next = await startServer(home.env());
+    kept({ dispose: async () => void (next.child.kill(), await next.ended) });
+    await expect.poll(() => readdir(folder)).toEqual([]);
+  },
+);

@@ -27,7 +27,10 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 function save(endpoints: readonly string[], options: Partial<SaveOptions> = {}, user?: [string, string]) {
-  const credentials = openCredentials({ tls: null, user: user ? { name: user[0], password: user[1] } : null });
+  const credentials = openCredentials({
+    tls: null,
+    user: user ? { name: user[0], password: user[1] } : null,
+  });
   const client = kept(new EtcdClient({ endpoints, credentials, log: silentLog }));
   return saveSnapshot(client, file, { signal: new AbortController().signal, ...options });
 }
@@ -57,14 +60,17 @@ describe.each(etcdFolders())('a snapshot of etcd $version', ({ folder: etcd, ver
     expect(await restored.etcdctl(['get', '/last'])).toContain('word');
   });
 
-  it.each(['in the middle', 'after its last byte'])('leaves no file when it is cancelled %s', async (when) => {
-    const abort = new AbortController();
-    const progress: SaveOptions['progress'] = ({ done, total }) => {
-      if (when === 'in the middle' ? done > 2_000_000 : done === total) abort.abort();
-    };
-    await expect(save(cluster.endpoints, { signal: abort.signal, progress })).rejects.toThrow();
-    expect(await readdir(folder)).toEqual([]);
-  });
+  it.each(['in the middle', 'after its last byte'])(
+    'leaves no file when it is cancelled %s',
+    async (when) => {
+      const abort = new AbortController();
+      const progress: SaveOptions['progress'] = ({ done, total }) => {
+        if (when === 'in the middle' ? done > 2_000_000 : done === total) abort.abort();
+      };
+      await expect(save(cluster.endpoints, { signal: abort.signal, progress })).rejects.toThrow();
+      expect(await readdir(folder)).toEqual([]);
+    },
+  );
 
   it('leaves the file that it was to replace when it is cut off', async () => {
     await writeFile(file, 'yesterday');

@@ -30,7 +30,10 @@ beforeEach(async () => {
   kept({ dispose: () => rm(dataFolder, { recursive: true }) });
   const etcdctl = () => Promise.resolve(null);
   remotes = kept(new RemoteConnections({ dataFolder, secrets: null, intervalMs: () => 1000, etcdctl, log }));
-  const id = await remotes.save(null, draftOf(cluster.endpoints, { access: 'read-only', namespace: '/app/' }));
+  const id = await remotes.save(
+    null,
+    draftOf(cluster.endpoints, { access: 'read-only', namespace: '/app/' }),
+  );
   connection = { kind: 'remote', id };
   now = Date.now();
 });
