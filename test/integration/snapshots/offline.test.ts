@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { type MessageInitShape, toJson } from '@bufbuild/protobuf';
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../src-main/base/failure';
+import { DisposableStore } from '../../../src-main/base/lifecycle';
 import { silentLog } from '../../../src-main/base/log';
 import {
   ALL_KEYS,
@@ -26,6 +27,7 @@ import { putNumbered } from '../../support/etcd/put-all';
 import { RandomHistory } from '../../support/etcd/random-history';
 import { startRestored } from '../../support/etcd/restored';
 import { forTest, kept } from '../../support/for-test';
+import { openSearches, outcomeOf } from '../../support/keys/searches';
 import { serveHistory } from '../../support/keys/served-history';
 import { launcher } from '../../support/launcher';
 import { scaled } from '../../support/matrix';
@@ -190,7 +192,7 @@ describe.each(etcdFolders())('a snapshot of etcd $version, opened without a serv
     await expect(leaseTimeToLive(offline, 4n)).rejects.toMatchObject({ code: 'LEASE_NOT_FOUND' });
   });
 
-  it('lists thousands of keys, sorts them, and replays large values', async () => {
+  it('lists thousands of keys, sorts and searches them, and replays large values', async () => {
     const { cluster, node, live } = await started();
     await putNumbered(node.clientUrl, 'n/', 5000);
     for (const fill of 'cab')
@@ -209,5 +211,10 @@ describe.each(etcdFolders())('a snapshot of etcd $version, opened without a serv
     const [ours, theirs] = [keysOf(offline), keysOf(live)];
     await expect.poll(() => [ours, theirs].map(({ keys }) => keys.index.size)).toEqual([3892, 3892]);
     expect(textsOf(ours)).toEqual(textsOf(theirs));
+    const search = openSearches(offline, kept(new DisposableStore())).start({
+      text: 'bbb',
+      target: 'values',
+    });
+    expect((await outcomeOf(search)).keys).toEqual(['large/b']);
   });
 });
