@@ -58,15 +58,16 @@ describe('a record', () => {
     'cluster-v1-first-apps.json',
     'cluster-v1-script.json',
     'cluster-v2-shared.json',
+    'cluster-v3-password.json',
   ])('that an older app wrote loses nothing when it is read and written: %s', async (name) => {
     const before = JSON.parse(await sample(name)) as { version: number };
     const { version, ...content } = before;
     const read = recordFormat.parse(JSON.stringify(before));
     expect(name).toContain(`-v${version}-`);
-    expect(read).toEqual({ kind: 'read', content: { ...content, security: 'none' } });
+    expect(read).toEqual({ kind: 'read', content: { security: 'none', ...content } });
     expect(read.kind === 'read' && JSON.parse(recordFormat.text(read.content))).toEqual({
-      ...before,
       security: 'none',
+      ...before,
       version: 4,
     });
   });
