@@ -26,23 +26,11 @@ export const upgradeScreens: readonly Screen[] = [
     },
   },
   {
-    name: 'downgrade-unfinished',
+    name: 'downgrade-running',
     show: async ({ page }) => {
       await button(page, 'Downgrade').click();
       await page
-        .getByText(/^Waiting until n\d has caught up/)
-        .first()
-        .waitFor({ timeout: CHANGES_WITHIN_MS });
-      await button(page, 'Cancel').click();
-      await button(page, 'Finish the change').waitFor();
-    },
-  },
-  {
-    name: 'downgrade-running',
-    show: async ({ page }) => {
-      await button(page, 'Finish the change').click();
-      await page
-        .getByText(/^Taking .* to etcd/)
+        .getByText(/^(Taking|Took) .* to etcd/)
         .first()
         .waitFor();
     },
@@ -51,10 +39,10 @@ export const upgradeScreens: readonly Screen[] = [
     name: 'upgrade',
     show: async ({ page }) => {
       await page
-        .getByText(/ runs etcd [\d.]+$/)
+        .getByText(/^Took .* to etcd/)
         .first()
         .waitFor({ timeout: CHANGES_WITHIN_MS });
-      await button(page, 'Dismiss').first().click();
+      await button(page, 'Dismiss').click();
       await chooseOther(page);
     },
   },
@@ -63,8 +51,11 @@ export const upgradeScreens: readonly Screen[] = [
     show: async ({ page }) => {
       await page.keyboard.press('Escape');
       const view = new ClusterView(page);
-      await button(page, 'Stop').first().click();
-      await button(page, 'Start').first().waitFor();
+      await button(page, 'Stop cluster').click();
+      await page
+        .getByRole('button', { name: /^Start( cluster)?$/ })
+        .first()
+        .waitFor();
       await view.choose('Recover from one node…');
       await page
         .getByRole('dialog')

@@ -21,7 +21,11 @@ export async function keptFoldersOf(nodes: readonly LocalNode[]): Promise<KeptFo
 }
 
 /** Deletes such a folder. The caller keeps restores away meanwhile. Throws KEPT_DATA_NEEDED, NOT_FOUND, and as `erase`. */
-export async function eraseKept(record: Pick<ClusterRecord, 'name' | 'aside'>, node: Pick<LocalNode, 'folder'>, folder: string): Promise<void> {
+export async function eraseKept(
+  record: Pick<ClusterRecord, 'name' | 'aside'>,
+  node: Pick<LocalNode, 'folder'>,
+  folder: string,
+): Promise<void> {
   if (record.aside !== undefined) throw new Failure('KEPT_DATA_NEEDED', { name: record.name });
   if (!isAside(folder)) throw new Failure('NOT_FOUND', { what: 'copy', name: folder });
   await erase(join(node.folder, folder));

@@ -14,7 +14,11 @@ vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fix
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
 vi.mock('../../connection/remotes', () => ({ useRemotes: () => remotes }));
 
-const remotes: StorePart<typeof useRemotes, 'connections' | 'told'> = { connections: [], told: true };
+const remotes: StorePart<typeof useRemotes, 'connections' | 'snapshots' | 'told'> = {
+  connections: [],
+  snapshots: [],
+  told: true,
+};
 const calls = fakeEngine.local;
 const { state } = fakeLive(calls.watch);
 const members = fakeLive(fakeEngine.members.watch);

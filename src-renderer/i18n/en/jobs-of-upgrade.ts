@@ -2,7 +2,7 @@
 export default {
   rollEtcd: {
     running: 'Taking {name} to etcd {version}',
-    done: '{name} runs etcd {version}.',
+    done: 'Took {name} to etcd {version}.',
     failed: 'The change of {name} to etcd {version} failed.',
     cancelled: 'The change of {name} to etcd {version} was cancelled.',
     cutShort: 'The change of {name} to etcd {version} was cut short. Open the cluster to finish or go back.',

@@ -30,12 +30,15 @@ function show(part: Partial<Cluster>) {
 it('says which node has which etcd after an unfinished change, and leads either way', async () => {
   calls.rollEtcd.mockResolvedValue({ job: 'j1' });
   const wrapper = show({ rolling });
-  expect(wrapper.text()).toContain('n2 has etcd 3.7.5. n1 and n3 have etcd 3.6.18.');
+  expect(wrapper.text()).toContain('n2 has etcd 3.7.5. n1, n3 have etcd 3.6.18.');
   for (const button of wrapper.findAll('button')) {
     await button.trigger('click');
     await flushPromises();
   }
-  expect(calls.rollEtcd.mock.calls.map(([input]) => input.etcdPath)).toEqual(['/opt/new/etcd', '/opt/old/etcd']);
+  expect(calls.rollEtcd.mock.calls.map(([input]) => input.etcdPath)).toEqual([
+    '/opt/new/etcd',
+    '/opt/old/etcd',
+  ]);
 });
 
 it('offers neither way while the change is under way', () => {
