@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { UserTokens } from '../../../src-main/etcd/auth/token';
+import { noTokens, UserTokens } from '../../../src-main/etcd/auth/token';
 import { plainSecurity } from '../../../src-main/etcd/tls/security';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { putNumbered } from '../../support/etcd/put-all';
@@ -66,7 +66,7 @@ describe.each(etcdFolders())('what fills etcd $version', ({ folder: etcd }) => {
     const total = { keys: 1, writes: 3 };
     const inside = await serveUsage(cluster, {
       security: plainSecurity,
-      tokens: null,
+      tokens: noTokens,
       namespace: Buffer.from('/alice/'),
     });
     expect(await inside.scan()).toMatchObject({ scope: 'namespace', total: { ...total, historyBytes: 186 } });
