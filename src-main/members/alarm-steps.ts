@@ -2,7 +2,7 @@ import type { Alarm } from '@shared/contract/members';
 import { isFailure } from '../base/failure';
 import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { compact, range } from '../etcd/calls/kv';
-import { AlarmRequest_AlarmAction, AlarmType, Maintenance } from '../etcd/gen/maintenance_pb';
+import { AlarmRequest_AlarmAction, AlarmType, type HashKVResponse, Maintenance } from '../etcd/gen/maintenance_pb';
 import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
 
@@ -41,21 +41,11 @@ export async function defragment(
 }
 
 /**
- * The hash of one member's keys and their history, up to its latest revision. The member reads its whole database for it.
- * Works during a CORRUPT alarm, which also keeps the revision from moving. Needs root; a learner refuses it.
+ * The hash of one member's keys and their history, up to a revision; 0 is its latest. The member reads its whole database for it.
+ * Works during a CORRUPT alarm. Needs root; a learner refuses it.
  */
-export async function hashOf(
-  client: EtcdClient,
-  endpoint: string,
-  options: CallOptions = {},
-): Promise<number> {
-  const { hash } = await client.callAt(
-    endpoint,
-    Maintenance.method.hashKV,
-    {},
-    { deadlineMs: LONG_MS, ...options },
-  );
-  return hash;
+export function hashOf(client: EtcdClient, endpoint: string, revision = 0n, options: CallOptions = {}): Promise<HashKVResponse> {
+  return client.callAt(endpoint, Maintenance.method.hashKV, { revision }, { deadlineMs: LONG_MS, ...options });
 }
 
 /** Ends an alarm. Through Raft. NO_SPACE is raised again at the next write when there is still too little space. */
@@ -81,8 +71,9 @@ export function defragmentCommand(endpoint: string): EtcdctlCommand {
   return { words: ['defrag'], flags: [`--endpoints=${endpoint}`, '--command-timeout=10m'] };
 }
 
-export function hashCommand(endpoint: string): EtcdctlCommand {
-  return { words: ['endpoint', 'hashkv'], flags: [`--endpoints=${endpoint}`] };
+export function hashCommand(endpoint: string, revision: bigint): EtcdctlCommand {
+  const at = revision === 0n ? [] : [`--rev=${revision}`];
+  return { words: ['endpoint', 'hashkv'], flags: [`--endpoints=${endpoint}`, ...at] };
 }
 
 /** etcdctl disarms all alarms at once. */

@@ -9,15 +9,8 @@ import { expectedClusterOf } from '../etcd/expected-cluster';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import {
-  compactCommand,
-  compactTo,
-  defragment,
-  defragmentCommand,
   disarm,
   disarmCommand,
-  hashCommand,
-  hashOf,
-  presentRevision,
 } from './alarm-steps';
 import { tryAddresses } from './addresses';
 import { RemoteMembership } from './remote-membership';
@@ -78,23 +71,6 @@ export function membersArea(
     update: os.update.handler(({ input }) => membershipOf(input).update(input.memberId, input.peerUrls)),
     moveLeader: os.moveLeader.handler(({ input }) => membershipOf(input).moveLeader(input.memberId)),
     held: os.held.handler(({ signal }) => serveLive(connections.held, signal)),
-    compact: os.compact.handler(async ({ input: { connection, clusterId }, signal }) => {
-      const client = connections.client(connection);
-      const revision = await presentRevision(client, stepOptions(clusterId, signal));
-      const action = { connection, area: 'members', command: compactCommand(revision) } as const;
-      await recorded(commands, action, () => compactTo(client, revision, stepOptions(clusterId, signal)));
-      return { revision: String(revision) };
-    }),
-    defragment: os.defragment.handler(({ input: { connection, clusterId, endpoint }, signal }) =>
-      recorded(commands, { connection, area: 'members', command: defragmentCommand(endpoint) }, () =>
-        defragment(connections.client(connection), endpoint, stepOptions(clusterId, signal)),
-      ),
-    ),
-    hash: os.hash.handler(async ({ input: { connection, clusterId, endpoint }, signal }) => ({
-      hash: await recorded(commands, { connection, area: 'members', command: hashCommand(endpoint) }, () =>
-        hashOf(connections.client(connection), endpoint, stepOptions(clusterId, signal)),
-      ),
-    })),
     disarm: os.disarm.handler(({ input: { connection, clusterId, alarm }, signal }) =>
       recorded(commands, { connection, area: 'members', command: disarmCommand }, () =>
         disarm(connections.client(connection), alarm, stepOptions(clusterId, signal)),

@@ -97,6 +97,8 @@ for (const stream of [
   fakeEngine.guards.rights,
 ])
   answerAlways(stream, () => new Promise(() => undefined));
+// The status bar and the alarm banner work without it, too.
+answerAlways(fakeEngine.storage.watch, () => new Promise(() => undefined));
 answerAlways(fakeEngine.keys.contents.store, () => Promise.resolve('other'));
 
 beforeEach(() => {

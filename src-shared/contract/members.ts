@@ -208,34 +208,11 @@ const heldWrite = v.object({
 export const heldWrites = v.array(v.object({ connection: connectionRef, writes: v.array(heldWrite) }));
 export type HeldWrites = v.InferOutput<typeof heldWrites>;
 
-/** `clusterId` names the cluster that raised the alarm; OTHER_CLUSTER when another one would get the call. */
-const ofAlarm = { connection: connectionRef, clusterId };
-
 export const members = {
   /** The writes of all connections that wait for a leader. */
   held: live(v.object({}), heldWrites),
-  /**
-   * Discards the history of all keys up to the present revision, which it returns. Keeps the current values. Waits until
-   * the space is free for reuse.
-   */
-  compact: writing(v.object(ofAlarm), ({ connection }) => ({ action: 'compact', to: connection })).output(
-    v.object({ revision: decimal }),
-  ),
-  /**
-   * Gives the free space of one member's database back to its disk; the member does not answer meanwhile. NOT_FOUND
-   * when the connection has no such endpoint.
-   */
-  defragment: writing(v.object({ ...ofAlarm, endpoint: v.string() }), ({ connection, endpoint }) => ({
-    action: 'defragment',
-    to: connection,
-    subject: endpoint,
-  })).output(v.void()),
-  /** The hash of all keys that one member stores, with their history. NOT_FOUND as for `defragment`. */
-  hash: procedure
-    .input(v.object({ ...ofAlarm, endpoint: v.string() }))
-    .output(v.object({ hash: v.number() })),
-  /** Ends an alarm. */
-  disarm: writing(v.object({ ...ofAlarm, alarm }), ({ connection }) => ({
+  /** Ends an alarm. `clusterId` names the cluster that raised it; OTHER_CLUSTER when another one would get the call. */
+  disarm: writing(v.object({ connection: connectionRef, clusterId, alarm }), ({ connection }) => ({
     action: 'disarm',
     to: connection,
   })).output(v.void()),

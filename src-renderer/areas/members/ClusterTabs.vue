@@ -4,7 +4,7 @@ import { useAreas } from '../../navigation/area';
 import { CLUSTER_TABS, clusterTabNamed, openClusterTab, shownClusterTab } from '../../navigation/cluster-tab';
 import UiTabs from '../../ui/UiTabs.vue';
 
-/** The tabs of a cluster: Overview, which is the slot, and those of other areas. Only the shown one is mounted. */
+/** The tabs of a cluster: Overview, which is the slot, and those of other areas. Only the shown one is mounted. Slot `alarms`: the top of Storage. */
 const added = useAreas()
   .flatMap(({ clusterTab }) => clusterTab ?? [])
   .sort((one, other) => CLUSTER_TABS.indexOf(one.id) - CLUSTER_TABS.indexOf(other.id));
@@ -25,7 +25,7 @@ const tabs = [
       <div class="flex h-full flex-col overflow-y-auto pt-2"><slot /></div>
     </template>
     <template v-for="{ id, component } in added" :key="id" #[id]>
-      <div class="h-full overflow-y-auto"><component :is="component" /></div>
+      <div class="h-full overflow-y-auto"><div v-if="id === 'storage'" class="pt-3 empty:hidden"><slot name="alarms" /></div><component :is="component" /></div>
     </template>
   </UiTabs>
 </template>

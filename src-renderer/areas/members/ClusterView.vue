@@ -66,6 +66,7 @@ const header = computed(() => {
       :text="t('members.unknownText')"
     />
     <ClusterTabs v-else>
+      <template #alarms><AlarmBanner :state="members.state" /></template>
       <div class="flex shrink-0 items-start gap-2 px-3 pb-2">
         <StoryLines class="flex-1" :lines="parts.story" />
         <UiIconButton

@@ -1,5 +1,6 @@
 import { defineAsyncComponent } from 'vue';
 import type { Area } from '../../navigation/area';
+import StorageDialogs from './StorageDialogs.vue';
 
 export const storageArea: Area = {
   id: 'storage',
@@ -8,4 +9,5 @@ export const storageArea: Area = {
     title: 'storage.title',
     component: defineAsyncComponent(() => import('./StorageTab.vue')),
   },
+  always: StorageDialogs,
 };

@@ -50,7 +50,7 @@ export default {
       revokeLease: 'Revoke this lease?',
       revokeLeases: 'Revoke these leases?',
       compact: 'Compact the history?',
-      defragment: 'Defragment this member?',
+      defragment: 'Defragment the members?',
       disarm: 'Disarm the alarm?',
       workload: 'Start a workload?',
       playground: 'Start a playground?',

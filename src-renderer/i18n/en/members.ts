@@ -23,21 +23,15 @@ export default {
       'The cluster refuses writes. Above its quota, etcd {version} also refuses Quorate’s guarded deletions, but “etcdctl del” works. Free space in this order:',
     hasRoom: 'The database has room again, but writes are still refused (alarm NOSPACE)',
     hasRoomText: '{space} Disarm the alarm to accept writes again.',
-    compactStep: 'Discard the history of all keys. Their current values stay.',
-    compact: 'Compact',
+    compactStep: 'Discard old history. The current values stay.',
     moreSpace: {
       local:
         'Then delete keys and repeat these steps, or stop the cluster and raise its quota in “Edit settings…”.',
       remote: 'Then delete keys and repeat these steps, or restart the members with a larger quota.',
     },
-    compactTitle: 'Compact “{name}”?',
-    compactText:
-      'This discards all earlier values of all keys, and cannot be undone. Clients whose watches are behind must read their keys again.',
     inUse: '{inUse} in use.',
     inUseOf: '{inUse} of {quota} in use.',
-    defragmentStep: 'Release the free space of {member}. It does not answer meanwhile.',
-    defragment: 'Defragment',
-    size: '{size} allocated, {inUse} in use.',
+    defragmentStep: 'Release the free space, one member at a time.',
     unreachedStep:
       'Defragment {members} as well, or the alarm may come back. Quorate can only defragment members that it reaches.',
     learnerStep:
@@ -58,6 +52,19 @@ export default {
     corruptUnnamed: 'The members disagree about the data (alarm CORRUPT)',
     corruptUnnamedText:
       'The cluster refuses writes, and etcd does not say whose data is wrong. Compare all members before you replace one (etcdctl endpoint hashkv --cluster).',
+    thenDisarm: 'Then disarm the alarm.',
+    corruptAlone: 'etcd reports that the data of {members} is damaged (alarm CORRUPT)',
+    corruptAloneText:
+      'The cluster refuses writes, and no other member has a copy of its data. Keep its data folder, and restore a snapshot. Disarm the alarm only if you trust the data.',
+    disarmTitle: 'Disarm the alarms of “{name}”?',
+    disarmText: 'This does not repair anything. A member that has wrong data will serve it to clients again.',
+    corruptLeft:
+      'That member is no longer in the cluster, but it may have been a healthy one, so check that the others agree. The cluster refuses writes until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
+    named: '{member}: {alarm}',
+    hiddenText:
+      'Connect to this cluster as root to see which member raised the alarm, and the steps that end it.',
+  },
+
     hashes: {
       compare: 'Compare data',
       differs: 'The data of {others} differs from that of the majority ({majority}).',
@@ -74,24 +81,14 @@ export default {
         'The other voting members are behind or could not be asked. Compare again when they answer and have caught up.',
       choose: {
         local:
-          'Quorate cannot tell whose data is right. Restore a snapshot, or stop the cluster and choose “Recover from one node…” with the node that you trust. Then disarm the alarm.',
+          'Quorate cannot tell whose data is right. Restore a snapshot, or stop the cluster and choose “Recover from one node…” with the node that you trust. Then disarm any alarm.',
         remote:
           'Quorate cannot tell whose data is right. Keep all data folders. Restore a snapshot, or rebuild the cluster from the member that you trust.',
       },
       allAgree:
-        'All voting members have the same data now. Learners cannot be compared, so replace any that you doubt. Then disarm the alarm.',
+        'All voting members have the same data at revision {revision}. Learners cannot be compared, so replace any that you doubt.',
+ mixed: 'The members run different versions of etcd, which can hash the same data differently. Compare again when they run the same one.',
     },
-    corruptAlone: 'etcd reports that the data of {members} is damaged (alarm CORRUPT)',
-    corruptAloneText:
-      'The cluster refuses writes, and no other member has a copy of its data. Keep its data folder, and restore a snapshot. Disarm the alarm only if you trust the data.',
-    disarmTitle: 'Disarm the alarms of “{name}”?',
-    disarmText: 'This does not repair anything. A member that has wrong data will serve it to clients again.',
-    corruptLeft:
-      'That member is no longer in the cluster, but it may have been a healthy one, so check that the others agree. The cluster refuses writes until you disarm the alarm. If the cluster was recovered or restored from that member’s data, all members now have that data.',
-    named: '{member}: {alarm}',
-    hiddenText:
-      'Connect to this cluster as root to see which member raised the alarm, and the steps that end it.',
-  },
 
   diverged: {
     title: 'The members have different data',

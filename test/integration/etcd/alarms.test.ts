@@ -90,7 +90,7 @@ it.each(etcdFolders())(
     const raise = { action: AlarmRequest_AlarmAction.ACTIVATE, memberID: 1n, alarm: AlarmType.CORRUPT };
     await until('the alarm is raised', () => client.call(Maintenance.method.alarm, raise));
     const [n1, n2, n3] = await until('all answer', () =>
-      Promise.all(cluster.endpoints.map((each) => hashOf(client, each))),
+      Promise.all(cluster.endpoints.map(async (each) => (await hashOf(client, each)).hash)),
     );
     expect(n2).toBe(n3);
     expect(n1).not.toBe(n2);

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { quotaOf } from '@shared/contract/local';
 import { type MembersState, NO_MEMBER, onePerMember, votersOf } from '@shared/contract/members';
 import { refusesDeletionsWhenFull } from '@shared/etcd/known-bugs';
+import { defragmentOrder, fullestOf, gainOf } from '@shared/etcd/space';
 import { computed, ref, watch } from 'vue';
+import { runCommand } from '../../../actions/commands';
 import { usePendingActions } from '../../../actions/pending-actions';
 import ClusterLine from '../../../connection/ClusterLine.vue';
 import { useConnection } from '../../../connection/current';
@@ -10,16 +11,16 @@ import { writeRefusal } from '../../../connection/refusal';
 import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf, namesOf } from '../../../members/alarms';
-import { bytesText } from '../../../members/figures';
-import { fullestOf, isLimit, quotaAt } from '../../../members/space';
+import { useHashComparison } from '../../../members/hashes';
+import { hasKnownQuota, useStorage } from '../../../members/storage';
 import { engine } from '../../../rpc/engine';
 import { asConfirmed } from '../../../rpc/wire';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
+import { formatBytes } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
-import { upToDate, verdictOf } from './hashes';
 import { useTakenSteps } from './taken-steps';
 
 /** The alarms of a cluster: which members raised them, what to do in which order, and what of that is done already. */
@@ -28,24 +29,20 @@ const connection = useConnection();
 const underWay = usePendingActions();
 const steps = useTakenSteps();
 const { taken } = steps;
-/** A step belongs to the cluster where it began. */
-const nameOf = (step: string) => `alarm ${steps.subject} ${step}`;
-const busy = (step: string) => underWay.busy(nameOf(step));
+/** It belongs to the cluster where it began. */
+const disarming = computed(() => `alarm ${steps.subject} disarm`);
+const isDisarming = computed(() => underWay.busy(disarming.value));
 
 const kindOfConnection = computed(() => connection.ref?.kind ?? 'remote');
 const alarms = computed(() => alarmsOf(state));
 const noSpace = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'nospace'));
 const corrupt = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'corrupt'));
 
-/** The members that answer, with the space that they have taken. */
-const members = computed(() => {
-  const configured = connection.cluster ? quotaOf(connection.cluster.tuning) : null;
-  return onePerMember(
-    (state?.rows ?? []).flatMap(({ endpoint, name, status, failure }) =>
-      status && failure === null ? [{ endpoint, name, ...status, quota: quotaAt(status, configured) }] : [],
-    ),
-  );
-});
+const members = computed(() =>
+  onePerMember((state?.rows ?? []).flatMap(({ name, status, failure }) => (status && !failure ? { name, ...status } : []))),
+);
+const storage = useStorage();
+const spaces = computed(() => storage.state?.members ?? []);
 
 const voters = computed(() => members.value.filter(({ isLearner }) => !isLearner));
 /**
@@ -84,7 +81,7 @@ const corruptWords = computed(() => {
   if (!hasLeft.value && state?.list?.length === 1)
     return { title: t('members.alarm.corruptAlone', named), text: t('members.alarm.corruptAloneText') };
   if (!hasLeft.value && votersOf(state)?.length === 1) {
-    const choose = t(`members.alarm.hashes.choose.${kindOfConnection.value}`);
+    const choose = t(`members.hashes.choose.${kindOfConnection.value}`);
     return {
       title: t('members.alarm.corrupt', named),
       text: inTurn([t('members.alarm.corruptOneVoter'), choose]),
@@ -102,72 +99,43 @@ const noSpaceText = computed(() => {
 /** Whether every database is at most half full, as after a defragmentation or with a larger quota. An alarm outlasts its cause. */
 const hasRoom = computed(() => {
   const isHalfEmpty = ({ memberId }: { readonly memberId: string }) =>
-    members.value.some(
-      (each) => each.memberId === memberId && 2 * (each.dbSize ?? Infinity) <= (each.quota ?? 0),
+    spaces.value.some(
+      (each) => each.memberId === memberId && (each.quotaSource === 'off' || (hasKnownQuota(each) && 2 * each.size <= each.quota)),
     );
   return corrupt.value.length === 0 && Boolean(state?.list) && started.value.every(isHalfEmpty);
 });
 const space = computed(() => {
-  const { dbSizeInUse = null, quota = null } = fullestOf(members.value) ?? {};
+  const fullest = fullestOf(spaces.value);
+  if (!fullest) return '';
+  const inUse = formatBytes(fullest.inUse);
   // The quota of another member would contradict the alarm.
   const isOfSilent = noSpace.value.some(({ alarm }) =>
     silent.value.some((each) => each.memberId === alarm.memberId),
   );
-  if (!isLimit(quota) || isOfSilent) return t('members.alarm.inUse', { inUse: bytesText(dbSizeInUse) });
-  return t('members.alarm.inUseOf', { inUse: bytesText(dbSizeInUse), quota: bytesText(quota) });
+  if (!hasKnownQuota(fullest) || isOfSilent) return t('members.alarm.inUse', { inUse });
+  return t('members.alarm.inUseOf', { inUse, quota: formatBytes(fullest.quota) });
 });
+const gain = computed(() => t('storage.defragment.gain', { gain: formatBytes(gainOf(defragmentOrder(spaces.value))) }));
 
-type Target = Parameters<typeof engine.members.compact>[0];
-function step(id: string, action: (to: Target) => Promise<unknown>): void {
-  if (!connection.ref) return;
-  const to = { connection: connection.ref, clusterId: members.value[0]?.clusterId };
-  const name = nameOf(id);
-  void underWay
-    .run(name, () => action(to))
-    .then((done) => {
-      if (!done || name !== nameOf(id)) return;
-      // A defragmentation releases only what was compacted before it.
-      if (id === 'compact') taken.clear();
-      taken.add(id);
-    });
-}
-const asksToCompact = ref(false);
-// The question is about the cluster and the alarm that were shown.
-watch([() => steps.subject, () => noSpace.value.length > 0], () => (asksToCompact.value = false));
 const asksToDisarm = ref(false);
+// The question is about the cluster and the alarm that were shown.
 watch([() => steps.subject, () => corrupt.value.length > 0], () => (asksToDisarm.value = false));
-const compact = () => step('compact', (to) => engine.members.compact(to, asConfirmed()));
-const defragment = (endpoint: string) =>
-  step(`defragment ${endpoint}`, (to) => engine.members.defragment({ ...to, endpoint }));
 /** A proxy passes each call to any member, and without the list nobody knows what a majority is. */
 const canCompare = computed(
   () => !state?.isProxied && (votersOf(state)?.length ?? 0) > 1 && voters.value.length > 0,
 );
-/** What a comparison is about. Its result goes when that changes. */
-const compared = computed(() =>
-  JSON.stringify([steps.subject, corrupt.value.length > 0, votersOf(state)?.map(({ memberId }) => memberId)]),
-);
-const verdict = ref<string | null>(null);
-watch(compared, () => (verdict.value = null));
-function compare(): void {
-  const [about, count] = [compared.value, votersOf(state)?.length ?? 0];
-  const asked = upToDate(voters.value);
-  verdict.value = null;
-  step('compare', async (to) => {
-    const hashes = await Promise.all(
-      asked.map(async ({ name, endpoint }) => ({
-        name,
-        ...(await engine.members.hash({ ...to, endpoint })),
-      })),
-    );
-    if (about === compared.value) verdict.value = verdictOf(hashes, count, kindOfConnection.value);
-  });
-}
+const hashes = useHashComparison(() => [steps.subject, corrupt.value.length > 0, votersOf(state)?.map(({ memberId }) => memberId)]);
+const verdict = computed(() => {
+  const found = hashes.verdict.value;
+  return found && inTurn([found.text, ...(found.kind === 'agree' ? [t('members.alarm.thenDisarm')] : [])]);
+});
 const refusal = computed(() => writeRefusal({ kind: 'root' }));
 /** Without a dialog of its own, a connection that confirms each write asks about the first alarm, and that answer holds for all. */
 function disarm({ isConfirmed = false } = {}): void {
   const raised = alarms.value.map(({ alarm }) => alarm);
-  step('disarm', async (to) => {
+  if (!connection.ref) return;
+  const to = { connection: connection.ref, clusterId: members.value[0]?.clusterId };
+  void underWay.run(disarming.value, async () => {
     for (const [at, alarm] of raised.entries())
       await engine.members.disarm({ ...to, alarm }, isConfirmed || at > 0 ? asConfirmed() : {});
     await engine.members.refresh({ connection: to.connection });
@@ -189,10 +157,10 @@ function disarm({ isConfirmed = false } = {}): void {
     <UiBanner v-if="corrupt.length > 0" tone="danger" :title="corruptWords.title" :text="corruptWords.text">
       <p v-if="verdict" class="mt-1.5 font-medium break-words">{{ verdict }}</p>
       <template #actions>
-        <UiButton v-if="canCompare" size="sm" variant="primary" :busy="busy('compare')" @click="compare">
-          {{ t('members.alarm.hashes.compare') }}
+        <UiButton v-if="canCompare" size="sm" variant="primary" :busy="hashes.isBusy.value" @click="hashes.compare">
+          {{ t('members.hashes.compare') }}
         </UiButton>
-        <UiButton size="sm" :busy="busy('disarm')" :refusal="refusal" @click="asksToDisarm = true">{{
+        <UiButton size="sm" :busy="isDisarming" :refusal="refusal" @click="asksToDisarm = true">{{
           t('members.alarm.disarm')
         }}</UiButton>
       </template>
@@ -204,7 +172,7 @@ function disarm({ isConfirmed = false } = {}): void {
       :text="t('members.alarm.hasRoomText', { space })"
     >
       <template #actions>
-        <UiButton size="sm" variant="primary" :busy="busy('disarm')" :refusal="refusal" @click="disarm()">{{
+        <UiButton size="sm" variant="primary" :busy="isDisarming" :refusal="refusal" @click="disarm()">{{
           t('members.alarm.disarm')
         }}</UiButton>
       </template>
@@ -219,24 +187,13 @@ function disarm({ isConfirmed = false } = {}): void {
         class="-mx-1 mt-0.5 flex max-h-[calc(var(--window-height)*0.3)] flex-col gap-1.5 overflow-y-auto p-1"
       >
         <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">
-          <UiButton size="sm" :busy="busy('compact')" :refusal="refusal" @click="asksToCompact = true">
-            {{ t('members.alarm.compact') }}
+          <UiButton size="sm" :busy="storage.runs('compact')" :refusal="refusal" @click="runCommand('storage.compact')">
+            {{ t('storage.compact.open') }}
           </UiButton>
         </AlarmStep>
-        <AlarmStep
-          v-for="{ endpoint, name, dbSize, dbSizeInUse } in voters"
-          :key="endpoint"
-          :text="t('members.alarm.defragmentStep', { member: namesOf([{ name }]) })"
-          :detail="t('members.alarm.size', { size: bytesText(dbSize), inUse: bytesText(dbSizeInUse) })"
-          :is-taken="taken.has(`defragment ${endpoint}`)"
-        >
-          <UiButton
-            size="sm"
-            :busy="busy(`defragment ${endpoint}`)"
-            :refusal="refusal"
-            @click="defragment(endpoint)"
-          >
-            {{ t('members.alarm.defragment') }}
+        <AlarmStep :text="t('members.alarm.defragmentStep')" :detail="gain" :is-taken="taken.has('defragment')">
+          <UiButton size="sm" :busy="storage.runs('defragment')" :refusal="refusal" @click="runCommand('storage.defragment')">
+            {{ t('storage.defragment.open') }}
           </UiButton>
         </AlarmStep>
         <AlarmStep v-if="!state?.list" :text="t('members.alarm.unlistedStep')" />
@@ -254,20 +211,12 @@ function disarm({ isConfirmed = false } = {}): void {
           :text="t('members.alarm.disarmStep')"
           :detail="t(`members.alarm.moreSpace.${kindOfConnection}`)"
         >
-          <UiButton size="sm" :busy="busy('disarm')" :refusal="refusal" @click="disarm()">
+          <UiButton size="sm" :busy="isDisarming" :refusal="refusal" @click="disarm()">
             {{ t('members.alarm.disarm') }}
           </UiButton>
         </AlarmStep>
       </ol>
     </UiBanner>
-    <UiConfirm
-      v-model:open="asksToCompact"
-      :title="t('members.alarm.compactTitle', { name: connection.name })"
-      :text="t('members.alarm.compactText')"
-      :submit="t('members.alarm.compact')"
-      @confirm="compact"
-      ><ClusterLine v-if="connection.ref" class="mt-3" :connection="connection.ref"
-    /></UiConfirm>
     <UiConfirm
       v-model:open="asksToDisarm"
       :title="t('members.alarm.disarmTitle', { name: connection.name })"

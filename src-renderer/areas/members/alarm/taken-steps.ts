@@ -3,6 +3,7 @@ import { computed, reactive, watch } from 'vue';
 import { useConnection } from '../../../connection/current';
 import { alarmsOf } from '../../../members/alarms';
 import { useMembers } from '../../../members/members';
+import { useStorage } from '../../../members/storage';
 
 /**
  * The steps that were taken since NOSPACE was raised. They stay while another area is shown. They go when another cluster
@@ -10,7 +11,7 @@ import { useMembers } from '../../../members/members';
  */
 export const useTakenSteps = defineStore('members.takenSteps', () => {
   const [connection, members] = [useConnection(), useMembers()];
-  const taken = reactive(new Set<string>());
+  const taken = reactive(new Set<'compact' | 'defragment'>());
   /** Only a member that answers can show that the alarm has ended; during its defragmentation it does not answer. */
   const hasEnded = computed(
     () =>
@@ -31,6 +32,21 @@ export const useTakenSteps = defineStore('members.takenSteps', () => {
       .map(({ status }) => BigInt(status?.revision ?? 0))
       .reduce((max, each) => (each > max ? each : max), last?.of === subject.value ? last.revision : 0n),
   }));
-  watch([subject, hasEnded, () => reached.value.revision], () => taken.clear());
+  /** Jobs that ended before this time do not count. */
+  let since = Date.now();
+  watch([subject, hasEnded, () => reached.value.revision], () => {
+    taken.clear();
+    since = Date.now();
+  });
+  const storage = useStorage();
+  watch(
+    () => storage.job,
+    (now) => {
+      if (now?.status.state !== 'done' || hasEnded.value || Date.parse(now.status.endedAt) < since) return;
+      // A defragmentation releases only what was compacted before it.
+      if (now.kind === 'compact') taken.clear();
+      taken.add(now.kind);
+    },
+  );
   return { taken, subject };
 });
