@@ -1,7 +1,7 @@
 import type { Job, JobOf } from '@shared/contract/jobs';
 import type { MemberSpace } from '@shared/contract/storage';
 import { defineStore } from 'pinia';
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { isSameConnection } from '../connection/choice';
 import { useConnection } from '../connection/current';
 import { useJobs } from '../jobs/jobs';
@@ -26,6 +26,8 @@ export const useStorage = defineStore('storage', () => {
     state: computed(() => (feed.stale.value ? null : feed.state.value)),
     error: computed(() => feed.failure.value ?? feed.error.value),
     job,
+    /** The ID of the job that this window started last. */
+    startedHere: ref<string | null>(null),
     runs: (kind: Maintenance['kind']) => job.value?.kind === kind && job.value.status.state === 'running',
   };
 });

@@ -1,4 +1,4 @@
-import type { MemberSpace } from '../contract/storage';
+import type { MemberSpace, StorageState } from '../contract/storage';
 import { LIMITS } from './limits';
 
 type Filled = Pick<MemberSpace, 'size' | 'quota'>;
@@ -30,4 +30,9 @@ export function defragmentOrder<T extends Pick<MemberSpace, 'isLeader' | 'isLear
   members: readonly T[],
 ): T[] {
   return members.filter(({ isLearner }) => !isLearner).sort((a, b) => Number(a.isLeader) - Number(b.isLeader));
+}
+
+/** Whether something hinders a defragmentation that the user may overrule. */
+export function mayForce({ hindrance, members }: StorageState): boolean {
+  return hindrance !== null && hindrance.code !== 'THROUGH_PROXY' && defragmentOrder(members).length > 0;
 }

@@ -16,14 +16,14 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiRadios from '../../ui/form/UiRadios.vue';
-import type { TypedNumber } from '../../ui/form/typed-number';
+import { isWhole, type TypedNumber } from '../../ui/form/typed-number';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
 import { formatNumber } from '../../words/format';
 import { lossText } from './words';
 
 /** Asks how much history to keep, says what will be lost, and starts the compaction at exactly that revision. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
-const emit = defineEmits<{ started: []; close: [] }>();
+const emit = defineEmits<{ started: [job: string]; close: [] }>();
 const all = useConnection();
 const underWay = usePendingActions();
 
@@ -46,8 +46,7 @@ const choices = (['recent', 'none'] as const).map((value) => ({
 }));
 const kept = computed(() => {
   if (choice.value === 'none') return 0n;
-  const { value } = typed;
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? BigInt(value) : null;
+  return isWhole(typed.value, 0) ? BigInt(typed.value) : null;
 });
 const point = computed(() => (history.value && kept.value !== null ? compactionPoint(history.value, kept.value) : null));
 const extent = computed(() => {
@@ -61,7 +60,7 @@ const consequences = computed(() =>
 async function compact(): Promise<void> {
   const input = { connection, revision: String(point.value), from: history.value?.from };
   const outcome = await underWay.act('compact', () => engine.storage.compact(input, asConfirmed()));
-  if (outcome.ok) emit('started');
+  if (outcome.ok) emit('started', outcome.value.job);
   else error.value = outcome.error;
 }
 </script>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { defragmentOrder } from '@shared/etcd/space';
+import { defragmentOrder, mayForce } from '@shared/etcd/space';
 import { computed, ref, shallowRef } from 'vue';
 import { usePendingActions } from '../../actions/pending-actions';
 import ClusterLine from '../../connection/ClusterLine.vue';
@@ -18,22 +18,22 @@ import { defragmentNotes, gainText } from './words';
 
 /** Shows the gain and the order of the members, and starts the defragmentation. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
-const emit = defineEmits<{ started: []; close: [] }>();
+const emit = defineEmits<{ started: [job: string]; close: [] }>();
 const storage = useStorage();
 const underWay = usePendingActions();
 
 const order = computed(() => defragmentOrder(storage.state?.members ?? []));
 const hindrance = computed(() => storage.state?.hindrance ?? null);
-const mayForce = computed(() => hindrance.value !== null && hindrance.value.code !== 'THROUGH_PROXY' && order.value.length > 0);
+const isForceOffered = computed(() => storage.state !== null && mayForce(storage.state));
 const isForced = ref(false);
-const force = computed(() => mayForce.value && isForced.value);
+const force = computed(() => isForceOffered.value && isForced.value);
 const isReady = computed(() => order.value.length > 0 && (hindrance.value === null || force.value));
 const error = shallowRef<unknown>(null);
 
 async function defragment(): Promise<void> {
   const input = { connection, clusterId: storage.state?.clusterId, force: force.value };
   const outcome = await underWay.act('defragment', () => engine.storage.defragment(input, asConfirmed()));
-  if (outcome.ok) emit('started');
+  if (outcome.ok) emit('started', outcome.value.job);
   else error.value = outcome.error;
 }
 </script>
@@ -66,7 +66,7 @@ async function defragment(): Promise<void> {
       </template>
       <UiFailure v-if="error ?? storage.error ?? hindrance" :error="error ?? storage.error ?? hindrance" />
       <p v-else-if="order.length === 0" class="text-ink-muted" role="status">{{ t('storage.asking') }}</p>
-      <UiSwitch v-if="mayForce" v-model="isForced" :label="t('storage.defragment.force')" />
+      <UiSwitch v-if="isForceOffered" v-model="isForced" :label="t('storage.defragment.force')" />
     </div>
     <template #footer>
       <UiButton @click="emit('close')">{{ t('ui.cancel') }}</UiButton>

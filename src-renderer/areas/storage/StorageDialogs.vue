@@ -3,12 +3,14 @@ import { defineAsyncComponent } from 'vue';
 import { type Command, registerCommands } from '../../actions/commands';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
+import { useStorage } from '../../members/storage';
 import { openClusterTab } from '../../navigation/cluster-tab';
 import { useMaintenance } from './maintenance';
 
 /** The commands of the Storage tab, and the dialogs that they open from anywhere. */
 const connection = useConnection();
 const maintenance = useMaintenance();
+const storage = useStorage();
 const dialogs = {
   compact: defineAsyncComponent(() => import('./CompactDialog.vue')),
   defragment: defineAsyncComponent(() => import('./DefragmentDialog.vue')),
@@ -39,7 +41,8 @@ registerCommands((): readonly Command[] => {
 });
 
 /** The tab shows the job. */
-function started(): void {
+function started(job: string): void {
+  storage.startedHere = job;
   maintenance.dialog = null;
   openClusterTab('storage');
 }

@@ -8,12 +8,12 @@ const rowsOf = (...parts: Partial<MemberStatus>[]) =>
 
 test('the revision of a member that is left in another term is not that of the cluster', () => {
   const rows = rowsOf({ revision: '5' }, { raftTerm: '6', revision: '7' });
-  expect(summarise(sampleMembers(rows), null).revision).toBe('5');
+  expect(summarise(sampleMembers(rows)).revision).toBe('5');
 });
 
 test('revision and term are the highest, as figures and not as text', () => {
   const rows = rowsOf({ revision: '9', raftTerm: '10' }, { revision: '10', raftTerm: '9' });
-  expect(summarise(sampleMembers(rows, { leader: null }), null)).toMatchObject({
+  expect(summarise(sampleMembers(rows, { leader: null }))).toMatchObject({
     revision: '10',
     term: '10',
   });
@@ -21,32 +21,17 @@ test('revision and term are the highest, as figures and not as text', () => {
 
 test('the round trip is the leader’s, and the slowest while nobody leads', () => {
   const rows = [sampleRow(0, { roundTripMs: 2 }), sampleRow(1, { roundTripMs: 7 })];
-  expect(summarise(sampleMembers(rows), null).roundTripMs).toBe(2);
-  expect(summarise(sampleMembers(rows, { leader: null }), null).roundTripMs).toBe(7);
-});
-
-test('a server too old to say its quota has the one the cluster was made with', () => {
-  expect(summarise(sampleMembers(rowsOf({ dbSizeQuota: null })), 777).quota).toBe(777);
-});
-
-test('the size and the quota are those of one member, the fullest', () => {
-  const of = (...spaces: (readonly [dbSize: number, dbSizeQuota: number])[]) => {
-    const rows = rowsOf(...spaces.map(([dbSize, dbSizeQuota]) => ({ dbSize, dbSizeQuota })));
-    const { dbSize, quota } = summarise(sampleMembers(rows), null);
-    return [dbSize, quota];
-  };
-  expect(of([900, 8000], [700, 800])).toEqual([700, 800]);
-  expect(of([900, -1], [700, 800])).toEqual([700, 800]);
-  expect(of([700, -1], [900, -1])).toEqual([900, null]);
+  expect(summarise(sampleMembers(rows)).roundTripMs).toBe(2);
+  expect(summarise(sampleMembers(rows, { leader: null })).roundTripMs).toBe(7);
 });
 
 test('nothing is known of members that were never asked', () => {
-  const nothing = { term: null, revision: null, dbSize: null, quota: null, roundTripMs: null };
-  expect(summarise(sampleMembers([], { leader: null }), null)).toEqual(nothing);
+  const nothing = { term: null, revision: null, roundTripMs: null };
+  expect(summarise(sampleMembers([], { leader: null }))).toEqual(nothing);
 });
 
 test('the revision of a learner that the cluster does not list does not count', () => {
   const status = sampleStatus(1, { isLearner: true, revision: '9000000' });
   const rows = [sampleRow(0), sampleRow(1, { status, isUnlisted: true })];
-  expect(summarise(sampleMembers(rows), null).revision).toBe(sampleStatus(0).revision);
+  expect(summarise(sampleMembers(rows)).revision).toBe(sampleStatus(0).revision);
 });

@@ -1,20 +1,16 @@
 import type { MemberRow, MembersReport } from '@shared/contract/members';
-import { fullestOf, isLimit, quotaAt } from '../../members/space';
 
 /** The figures of the status bar; null means "not known". */
 export interface Summary {
   /** Decimal, like revisions. */
   readonly term: string | null;
   readonly revision: string | null;
-  /** Bytes: the database that is fullest among the members that answer, and its quota. */
-  readonly dbSize: number | null;
-  readonly quota: number | null;
   /** Milliseconds: of the leader's endpoint, or the slowest while there is no leader. */
   readonly roundTripMs: number | null;
 }
 
-/** Sums up the latest answers of the members that are up. `quota` is the one that a local cluster was given, in bytes. */
-export function summarise({ rows, clusters, health }: MembersReport, quota: number | null): Summary {
+/** Sums up the latest answers of the members that are up. */
+export function summarise({ rows, clusters, health }: MembersReport): Summary {
   const { leader, members } = health;
   const up = members.flatMap(({ isUp, endpoints }) => (isUp ? endpoints : []));
   const answering = rows.flatMap((row) =>
@@ -25,14 +21,9 @@ export function summarise({ rows, clusters, health }: MembersReport, quota: numb
   // A member that is left in another term may have writes that the cluster has lost.
   const inTerm = ofOne.filter(({ status }) => status.raftTerm === leader?.term && status.leader !== null);
   const current = inTerm.length > 0 ? inTerm : ofOne;
-  const fullest = fullestOf(
-    ofOne.map(({ status }) => ({ dbSize: status.dbSize, quota: quotaAt(status, quota) })),
-  );
   return {
     term: leader?.term ?? largest(ofOne.flatMap(({ status }) => status.raftTerm ?? [])),
     revision: largest(current.flatMap(({ status }) => status.revision ?? [])),
-    dbSize: fullest?.dbSize ?? null,
-    quota: isLimit(fullest?.quota) ? fullest.quota : null,
     roundTripMs: roundTrip(
       answering.map(({ row }) => row),
       leader?.memberId ?? null,

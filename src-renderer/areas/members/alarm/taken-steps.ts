@@ -32,20 +32,17 @@ export const useTakenSteps = defineStore('members.takenSteps', () => {
       .map(({ status }) => BigInt(status?.revision ?? 0))
       .reduce((max, each) => (each > max ? each : max), last?.of === subject.value ? last.revision : 0n),
   }));
-  /** Jobs that ended before this time do not count. */
-  let since = Date.now();
+  const storage = useStorage();
   watch([subject, hasEnded, () => reached.value.revision], () => {
     taken.clear();
-    since = Date.now();
+    storage.startedHere = null;
   });
-  const storage = useStorage();
   watch(
-    () => storage.job,
-    (now) => {
-      if (now?.status.state !== 'done' || hasEnded.value || Date.parse(now.status.endedAt) < since) return;
+    () => (storage.job?.id === storage.startedHere && storage.job.status.state === 'done' ? storage.job.kind : null),
+    (kind) => {
       // A defragmentation releases only what was compacted before it.
-      if (now.kind === 'compact') taken.clear();
-      taken.add(now.kind);
+      if (kind === 'compact') taken.clear();
+      if (kind) taken.add(kind);
     },
   );
   return { taken, subject };
