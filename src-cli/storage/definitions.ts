@@ -20,7 +20,6 @@ export function addStorageCommands(program: Command): void {
       .option('-y, --yes', help.yes)
       .addHelpText('after', `\n${examples}`);
 
-  program.commandsGroup(help.group);
   define('compact', help.compact, help.compactExamples)
     .option('--keep <revisions>', help.keep, wholeNumber)
     .addOption(new Option('--revision <number>', help.revision).argParser(wholeNumber).conflicts('keep'))

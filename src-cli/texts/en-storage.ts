@@ -1,6 +1,5 @@
 export const storage = {
   help: {
-    group: 'Storage:',
     compact: 'discard old history, and keep the recent',
     keep: 'how many past revisions to keep (default: the newest tenth, and at least 10)',
     revision: 'discard the history before this revision',

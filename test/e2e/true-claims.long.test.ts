@@ -165,12 +165,11 @@ describe('the window', () => {
     await alert.getByText('The database of n1 has reached its quota').waitFor();
     await app.page.getByRole('contentinfo').getByText('alarm NOSPACE').waitFor();
     await alert.getByRole('button', { name: 'Compact' }).click();
-    await alert.page().getByRole('dialog').getByRole('button', { name: 'Compact' }).click();
+    await app.page.getByRole('dialog').getByRole('button', { name: 'Compact' }).click();
     await alert.getByRole('listitem').filter({ hasText: 'Discard' }).getByText('Done').waitFor();
     await alert.getByRole('button', { name: 'Defragment' }).click();
-    // Only from etcd 3.6 on is the quota known, and so that there is room.
-    const done = alert.getByRole('listitem').filter({ hasText: 'n1' }).getByText('Done');
-    await done.or(alert.getByText('The database has room again')).waitFor();
+    await app.page.getByRole('dialog').getByRole('button', { name: 'Defragment' }).click();
+    await alert.getByText('The database has room again').waitFor();
     await alert.getByRole('button', { name: 'Disarm alarms' }).click();
     await alert.waitFor({ state: 'detached' });
     await full.etcdctl(['put', 'k', big]);

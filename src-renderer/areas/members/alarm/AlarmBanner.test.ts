@@ -1,8 +1,10 @@
-import type { MemberRow, MemberStatus } from '@shared/contract/members';
+import type { MemberRow, MembersState, MemberStatus } from '@shared/contract/members';
+import type { MemberSpace } from '@shared/contract/storage';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { shallowReactive } from 'vue';
+import { effectScope, shallowReactive } from 'vue';
+import { registerCommands } from '../../../actions/commands';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
 import {
@@ -13,6 +15,7 @@ import {
   sampleRow,
   sampleStatus,
 } from '../../../members/sample';
+import type { useStorage } from '../../../members/storage';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import AlarmBanner from './AlarmBanner.vue';
@@ -29,6 +32,13 @@ const confirmed = { context: { confirmed: true } };
 vi.mock('../../../connection/current', () => ({ useConnection: () => connection }));
 const members = shallowReactive({ state: sampleMembers() });
 vi.mock('../../../members/members', () => ({ useMembers: () => members }));
+const storage: StorePart<typeof useStorage, 'state' | 'job' | 'startedHere' | 'runs'> = shallowReactive({
+  state: null,
+  job: null,
+  startedHere: null,
+  runs: () => false,
+});
+vi.mock('../../../members/storage', async (original) => ({ ...(await original<object>()), useStorage: () => storage }));
 enableAutoUnmount(afterEach);
 
 const MB = 1_000_000;
@@ -40,20 +50,37 @@ function stateWith(...errors: string[]) {
   return sampleMembers(rows);
 }
 
+function measure({ rows }: MembersState): void {
+  const spaces = rows.flatMap(({ name, endpoint, status }): MemberSpace[] => {
+    if (!status) return [];
+    const { memberId, isLearner, dbSize, dbSizeInUse, dbSizeQuota } = status;
+    const quota = dbSizeQuota && dbSizeQuota > 0 ? dbSizeQuota : null;
+    const quotaSource = quota ? 'status' : dbSizeQuota ? 'off' : 'unknown';
+    const sizes = { size: dbSize ?? 0, inUse: dbSizeInUse ?? 0, growth: null };
+    return [{ memberId, name, endpoint, isLearner, isLeader: false, quota, quotaSource, ...sizes }];
+  });
+  Object.assign(storage, { state: { members: spaces, unreached: [], hindrance: null, live: null } });
+}
+
 function show(...errors: string[]) {
   setActivePinia(createPinia());
   members.state = stateWith(...errors);
+  measure(members.state);
   return mount(AlarmBanner, { props: { state: members.state } });
 }
 
-async function compact(wrapper: ReturnType<typeof show>): Promise<void> {
-  fakeEngine.members.compact.mockClear();
-  await wrapper.get('button').trigger('click');
-  expect(fakeEngine.members.compact).not.toHaveBeenCalled();
-  const question = wrapper.getComponent(UiConfirm);
-  expect(question.props('open')).toBe(true);
-  question.vm.$emit('confirm');
-  await flushPromises();
+function tell(wrapper: ReturnType<typeof show>, state: MembersState): Promise<void> {
+  measure(state);
+  return wrapper.setProps({ state });
+}
+
+/** A job that this window started ends well. */
+async function finish(kind: 'compact' | 'defragment'): Promise<void> {
+  const id = crypto.randomUUID();
+  for (const state of ['running', 'done']) {
+    Object.assign(storage, { startedHere: id, job: { id, kind, status: { state } } });
+    await flushPromises();
+  }
 }
 
 test('without an alarm there is no banner', () => {
@@ -65,7 +92,7 @@ test('an alarm keeps the name of its member while that member is down', async ()
   const state = stateWith(raised('CORRUPT'));
   const failure = { code: 'NO_LEADER', data: { endpoint: 'http://127.0.0.1:2381' } } as const;
   const rows = state.rows.map((row) => (row.name === 'n2' ? { ...row, failure } : row));
-  await wrapper.setProps({ state: { ...state, rows } });
+  await tell(wrapper, { ...state, rows });
   expect(wrapper.text()).toContain('n2');
   expect(wrapper.text()).not.toContain(memberIds[1]);
 });
@@ -73,9 +100,9 @@ test('an alarm keeps the name of its member while that member is down', async ()
 test('an alarm that came with a snapshot is of a former member, once all members are known', async () => {
   const wrapper = show();
   const state = { ...stateWith('memberID:2748 alarm:NOSPACE '), list: sampleList('n1', 'n2', 'n3') };
-  await wrapper.setProps({ state });
+  await tell(wrapper, state);
   expect(wrapper.text()).toContain('The database of former member abc has');
-  await wrapper.setProps({ state: { ...state, list: null } });
+  await tell(wrapper, { ...state, list: null });
   expect(wrapper.text()).toContain('The database of abc has');
 });
 
@@ -85,27 +112,19 @@ test('a full database names the member, and each step is one button that says wh
   expect(wrapper.text()).toContain('8.0 MB of');
   expect(wrapper.text()).toContain('Then delete keys and repeat these steps, or');
   const buttons = wrapper.findAll('button');
-  expect(buttons.map((each) => each.text())).toEqual([
-    'Compact',
-    'Defragment',
-    'Defragment',
-    'Defragment',
-    'Disarm alarms',
-  ]);
-  fakeEngine.members.compact.mockResolvedValue({ revision: '9' });
-  fakeEngine.members.defragment.mockResolvedValue();
+  expect(buttons.map((each) => each.text())).toEqual(['Compact…', 'Defragment…', 'Disarm alarms']);
+  const scope = effectScope();
+  onTestFinished(() => scope.stop());
+  const jobs = ['compact', 'defragment'] as const;
+  scope.run(() => registerCommands(jobs.map((kind) => ({ id: `storage.${kind}`, title: kind, run: () => void finish(kind) }))));
+  for (const at of jobs.keys()) {
+    expect(wrapper.findAll('li')[at]?.text()).not.toContain('Done');
+    await buttons[at]?.trigger('click');
+    await vi.waitFor(() => expect(wrapper.findAll('li')[at]?.text()).toContain('Done'));
+  }
   fakeEngine.members.disarm.mockResolvedValue();
   fakeEngine.members.refresh.mockResolvedValue();
-  await compact(wrapper);
-  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId }, confirmed);
-  expect(wrapper.findAll('li')[0]?.text()).toContain('Done');
   await buttons[2]?.trigger('click');
-  await flushPromises();
-  const endpoint = 'http://127.0.0.1:2381';
-  expect(fakeEngine.members.defragment).toHaveBeenCalledWith({ connection: ref, clusterId, endpoint });
-  expect(wrapper.findAll('li')[1]?.text()).not.toContain('Done');
-  expect(wrapper.findAll('li')[2]?.text()).toContain('Done');
-  await buttons[4]?.trigger('click');
   await flushPromises();
   const alarm = { memberId: memberIds[1], kind: 'nospace' };
   expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm }, {});
@@ -114,33 +133,32 @@ test('a full database names the member, and each step is one button that says wh
 test('the steps name the members that no endpoint leads to, which need their space back as well', async () => {
   const wrapper = show();
   const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') });
   expect(wrapper.findAll('li')[2]?.text()).toMatch(/^Defragment n2.* n3 as well/);
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1') });
   expect(wrapper.text()).not.toContain('as well');
 });
 
 test('a member that has the name of another one needs its space back, too', async () => {
   const wrapper = show();
   const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n1') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1', 'n1') });
   expect(wrapper.text()).toContain('Defragment n1 as well');
 });
 
 test('behind a proxy, which lists no members, the steps say that every member needs its space back', async () => {
   const wrapper = show();
   const rows = [sampleRow(0, { status: sampleStatus(0, { errors: [raised('NOSPACE')] }) })];
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: null } });
+  await tell(wrapper, { ...sampleMembers(rows), list: null });
   expect(wrapper.findAll('li')[2]?.text()).toContain('Defragment each member at its own address');
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1') });
   expect(wrapper.text()).not.toContain('its own address');
 });
 
 test('a step stays done while another area is shown or no member answers, and until the alarm has ended', async () => {
   const wrapper = show(raised('NOSPACE'));
   const state = stateWith(raised('NOSPACE'));
-  fakeEngine.members.compact.mockResolvedValue({ revision: '9' });
-  await compact(wrapper);
+  await finish('compact');
   const failure = { code: 'NO_LEADER', data: { endpoint: '' } } as const;
   wrapper.unmount();
   const textAfter = async (row: MemberRow) => {
@@ -157,7 +175,7 @@ test('an alarm has ended when only a member that is behind still reports it', as
   const wrapper = show();
   const textAt = async (raftAppliedIndex: string) => {
     const status = sampleStatus(1, { errors: [raised('NOSPACE')], raftAppliedIndex });
-    await wrapper.setProps({ state: sampleMembers([sampleRow(0), sampleRow(1, { status })]) });
+    await tell(wrapper, sampleMembers([sampleRow(0), sampleRow(1, { status })]));
     return wrapper.text();
   };
   expect(await textAt('999')).toBe('');
@@ -179,12 +197,12 @@ test.each([1, 2])(
       }),
     );
     const list = sampleList('n1', 'n2').map((member, index) => ({ ...member, isLearner: index === 1 }));
-    await wrapper.setProps({ state: { ...sampleMembers(rows), list } });
+    await tell(wrapper, { ...sampleMembers(rows), list });
     expect(wrapper.text()).toContain('The database of n2 has');
     expect(wrapper.text()).toContain('Promote and defragment n2');
     expect(wrapper.findAll('button').map((each) => each.text())).toEqual([
-      'Compact',
-      'Defragment',
+      'Compact…',
+      'Defragment…',
       'Disarm alarms',
     ]);
   },
@@ -198,9 +216,7 @@ test('data that differs is told as such, with the way to repair it', () => {
 
 test('data that differs is told, too, when etcd cannot say whose is wrong', async () => {
   const wrapper = show('alarm:CORRUPT ');
-  await wrapper.setProps({
-    state: { ...stateWith('alarm:CORRUPT '), list: sampleList('n1', 'n2', 'n3') },
-  });
+  await tell(wrapper, { ...stateWith('alarm:CORRUPT '), list: sampleList('n1', 'n2', 'n3') });
   expect(wrapper.get('[role="alert"]').text()).toContain('etcd does not say whose data is wrong');
   expect(wrapper.text()).not.toContain('no longer among');
   fakeEngine.members.disarm.mockResolvedValue();
@@ -221,38 +237,29 @@ test.each([
   [[1, 2, 3], '(n1 | n2 | n3). Quorate cannot tell whose data is right'],
   [[1, 2], 'No majority is known to have the same data (n1 | n2). The other voting members'],
   [[1, 1], 'n1, n2 have the same data. The other voting members'],
-  [[1, 1, 1], 'All voting members have the same data now'],
+  [[1, 1, 1], 'All voting members have the same data at revision 9'],
 ])('the hashes %j decide the verdict, not the alarm', async (hashes, verdict) => {
   const wrapper = show();
   const rows = stateWith(raised('CORRUPT')).rows.slice(0, hashes.length);
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') });
   expect(wrapper.text()).not.toContain('Replace');
-  fakeEngine.members.hash.mockImplementation(({ endpoint }) =>
-    Promise.resolve({ hash: hashes[rows.findIndex((row) => row.endpoint === endpoint)] ?? 0 }),
-  );
+  fakeEngine.storage.compareHashes.mockResolvedValue({
+    revision: '9',
+    voters: 3,
+    hashes: hashes.map((hash, at) => ({ name: `n${at + 1}`, hash })),
+    isMixed: false,
+  });
   await wrapper.get('button').trigger('click');
   await flushPromises();
   expect(wrapper.text()).toContain(verdict);
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1', 'n2') });
   expect(wrapper.text()).not.toContain(verdict);
-});
-
-test('a member that is only behind is not compared', async () => {
-  const wrapper = show();
-  const errors = [raised('CORRUPT')];
-  const counts = [{}, { revision: '1' }, { revision: '1', raftAppliedIndex: '1' }];
-  const rows = counts.map((each, at) => sampleRow(at, { status: sampleStatus(at, { errors, ...each }) }));
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
-  fakeEngine.members.hash.mockResolvedValue({ hash: 1 });
-  await wrapper.get('button').trigger('click');
-  await flushPromises();
-  expect(wrapper.text()).toContain('n1, n2 have the same data. The other voting members are behind');
 });
 
 test('one voter and its learner are told to choose whom to trust', async () => {
   const wrapper = show();
   const list = sampleList('n1', 'n2').map((member, at) => ({ ...member, isLearner: at === 1 }));
-  await wrapper.setProps({ state: { ...stateWith(raised('CORRUPT')), list } });
+  await tell(wrapper, { ...stateWith(raised('CORRUPT')), list });
   expect(wrapper.text()).toContain('“Recover from one node…”');
   expect(wrapper.text()).not.toContain('hashkv');
 });
@@ -260,23 +267,20 @@ test('one voter and its learner are told to choose whom to trust', async () => {
 test('a long name does not fill the banner', async () => {
   const wrapper = show();
   const state = stateWith(raised('NOSPACE'), raised('CORRUPT'));
-  await wrapper.setProps({
-    state: { ...state, rows: state.rows.map((row) => ({ ...row, name: 'W'.repeat(500) })) },
-  });
+  await tell(wrapper, { ...state, rows: state.rows.map((row) => ({ ...row, name: 'W'.repeat(500) })) });
   expect(wrapper.text()).toContain('W…');
   expect(wrapper.text()).not.toMatch(/W{61}/);
 });
 
 test('once there is room, only disarming is offered, also after a step in the banner', async () => {
   const wrapper = show(raised('NOSPACE'));
-  fakeEngine.members.compact.mockResolvedValue({ revision: '9' });
-  await compact(wrapper);
+  await finish('compact');
   const roomy = { errors: [raised('NOSPACE')], dbSize: 9 * MB, dbSizeQuota: 100 * MB };
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, roomy) }));
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') });
   expect(wrapper.findAll('button').map((each) => each.text())).toEqual(['Disarm alarms']);
-  await wrapper.setProps({ state: { ...sampleMembers(rows.slice(1)), list: sampleList('n1', 'n2', 'n3') } });
-  expect(wrapper.get('button').text()).toBe('Compact');
+  await tell(wrapper, { ...sampleMembers(rows.slice(1)), list: sampleList('n1', 'n2', 'n3') });
+  expect(wrapper.get('button').text()).toBe('Compact…');
 });
 
 /** n2 has raised NOSPACE. Each member has 3 MB, and the quota at its place. */
@@ -291,7 +295,7 @@ function withQuotas(...quotas: MemberStatus['dbSizeQuota'][]) {
 test('each member is measured by its own quota', async () => {
   const wrapper = show();
   const textWith = async (...quotas: MemberStatus['dbSizeQuota'][]) => {
-    await wrapper.setProps({ state: withQuotas(...quotas) });
+    await tell(wrapper, withQuotas(...quotas));
     return wrapper.text();
   };
   expect(await textWith(100 * MB, 2 * MB, 100 * MB)).toMatch(/n2 has reached.*3\.0 MB of 2\.0 MB in use/);
@@ -299,17 +303,6 @@ test('each member is measured by its own quota', async () => {
   expect(await textWith(-1, -1, -1)).toMatch(/has room again.*3\.0 MB in use/);
   // n2 does not answer, and the quota of n1 says nothing about it.
   expect(await textWith(100 * MB)).toMatch(/n2 has reached.*stay\.\s*3\.0 MB in use/);
-});
-
-test('a member with two endpoints is defragmented once', async () => {
-  const wrapper = show();
-  const state = stateWith(raised('NOSPACE'));
-  const again = state.rows.map((row) => ({
-    ...row,
-    endpoint: row.endpoint.replace('127.0.0.1', 'localhost'),
-  }));
-  await wrapper.setProps({ state: { ...state, rows: [...state.rows, ...again] } });
-  expect(wrapper.findAll('button').filter((each) => each.text() === 'Defragment')).toHaveLength(3);
 });
 
 test('a joining node needs no step, and a promoted one is not called a learner', async () => {
@@ -320,13 +313,13 @@ test('a joining node needs no step, and a promoted one is not called a learner',
     const cluster = sampleCluster();
     const nodes = cluster.nodes.map((node) => (node.name === 'n3' ? { ...node, joins } : node));
     Object.assign(connection, { cluster: { ...cluster, nodes } });
-    await wrapper.setProps({ state: { ...withQuotas(quota, quota), list } });
+    await tell(wrapper, { ...withQuotas(quota, quota), list });
     return wrapper.text();
   };
   expect(await textWith(100 * MB, 'voter')).toContain('has room again');
   expect(await textWith(2 * MB, 'voter')).not.toContain('n3');
   expect(await textWith(2 * MB, null)).toContain('Promote and defragment n3');
-  await wrapper.setProps({ state: { ...stateWith(raised('NOSPACE')), list } });
+  await tell(wrapper, { ...stateWith(raised('NOSPACE')), list });
   expect(wrapper.text()).not.toContain('Promote');
 });
 
@@ -334,7 +327,7 @@ test('the only member is not told to delete its data', async () => {
   const wrapper = show();
   const errors = [`memberID:${BigInt(`0x${memberIds[0]}`)} alarm:CORRUPT `];
   const rows = [sampleRow(0, { status: sampleStatus(0, { errors }) })];
-  await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList('n1') } });
+  await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1') });
   expect(wrapper.text()).toContain('Keep its data folder, and restore a snapshot');
 });
 
@@ -343,7 +336,7 @@ test('the steps for a full database do not disarm the alarm of data that differs
   const last = wrapper.get('li:last-child');
   expect(last.find('button').exists()).toBe(false);
   expect(last.text()).toContain('Deal with the CORRUPT alarm above first');
-  await wrapper.setProps({ state: stateWith(raised('NOSPACE')) });
+  await tell(wrapper, stateWith(raised('NOSPACE')));
   expect(wrapper.get('li:last-child button').text()).toBe('Disarm alarms');
 });
 
@@ -353,7 +346,7 @@ test('the banner says when the member that the alarm names has left', async () =
   const errors = ['memberID:227 alarm:CORRUPT '];
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, { errors }) }));
   const among = async (voters: string[]) => {
-    await wrapper.setProps({ state: { ...sampleMembers(rows), list: sampleList(...voters) } });
+    await tell(wrapper, { ...sampleMembers(rows), list: sampleList(...voters) });
     return wrapper.text();
   };
   expect(await among(['n1', 'n2', 'n3', 'not asked'])).not.toContain('no longer in the cluster');
@@ -363,40 +356,36 @@ test('the banner says when the member that the alarm names has left', async () =
 test('a step that ends after the user has switched connections is not marked as done there', async () => {
   const wrapper = show(raised('NOSPACE'));
   onTestFinished(() => void Object.assign(connection, { ref }));
-  fakeEngine.members.compact.mockImplementation(() => {
-    Object.assign(connection, { ref: { kind: 'local', cluster: 'c2' } });
-    return Promise.resolve({ revision: '9' });
-  });
-  await compact(wrapper);
-  expect(fakeEngine.members.compact).toHaveBeenCalledWith({ connection: ref, clusterId }, confirmed);
+  Object.assign(storage, { startedHere: 'j', job: { id: 'j', kind: 'compact', status: { state: 'running' } } });
+  Object.assign(connection, { ref: { kind: 'local', cluster: 'c2' } });
+  await flushPromises();
+  Object.assign(storage, { job: { id: 'j', kind: 'compact', status: { state: 'done' } } });
+  await flushPromises();
   expect(wrapper.text()).not.toContain('Done');
 });
 
 test('behind a proxy an alarm names the ID of its member', async () => {
   const wrapper = show();
-  await wrapper.setProps({ state: { ...stateWith(raised('NOSPACE')), isProxied: true } });
+  await tell(wrapper, { ...stateWith(raised('NOSPACE')), isProxied: true });
   expect(wrapper.text()).toContain(`The database of ${memberIds[1]} has`);
 });
 
 test.each<[string, (row: MemberRow) => MemberRow]>([
   ['other endpoints', (row) => ({ ...row, endpoint: `${row.endpoint}0` })],
   ['another cluster ID', (row) => ({ ...row, status: row.status && { ...row.status, clusterId: 'ff' } })],
-])('with %s, no step is done and no question is open', async (_, changed) => {
-  fakeEngine.members.compact.mockResolvedValue({ revision: '7' });
+])('with %s, no step is done', async (_, changed) => {
   const wrapper = show(raised('NOSPACE'));
-  await compact(wrapper);
-  await wrapper.get('button').trigger('click');
+  await finish('compact');
   expect(wrapper.html()).toContain('Done');
   members.state = { ...members.state, rows: members.state.rows.map(changed) };
-  await wrapper.setProps({ state: members.state });
+  await tell(wrapper, members.state);
   expect(wrapper.html()).not.toContain('Done');
-  expect(wrapper.getComponent(UiConfirm).props('open')).toBe(false);
 });
 
 test('a step is open again when it can free more: all after a deletion, and a defragmentation after a compaction', async () => {
   const wrapper = show(raised('NOSPACE'));
   const done = () => wrapper.findAll('li').flatMap((step, at) => (step.text().includes('Done') ? at : []));
-  const tell = (revision: string) => {
+  const reach = (revision: string) => {
     const rows = members.state.rows.map((row) => ({
       ...row,
       status: row.status && { ...row.status, revision },
@@ -404,17 +393,14 @@ test('a step is open again when it can free more: all after a deletion, and a de
     members.state = { ...members.state, rows };
     return flushPromises();
   };
-  fakeEngine.members.compact.mockResolvedValue({ revision: '9900' });
-  fakeEngine.members.defragment.mockResolvedValue();
-  await tell('9900');
-  await wrapper.findAll('li')[1]?.get('button').trigger('click');
-  await flushPromises();
+  await reach('9900');
+  await finish('defragment');
   expect(done()).toEqual([1]);
-  await compact(wrapper);
-  await tell('9899');
-  await tell('9900');
+  await finish('compact');
+  await reach('9899');
+  await reach('9900');
   expect(done()).toEqual([0]);
-  await tell('9901');
+  await reach('9901');
   expect(done()).toEqual([]);
 });
 
@@ -424,6 +410,6 @@ test.each([
 ])('a full database of etcd %s tells how keys can be deleted', async (version, text) => {
   const wrapper = show();
   const status = sampleStatus(1, { version, errors: [raised('NOSPACE')] });
-  await wrapper.setProps({ state: sampleMembers([sampleRow(1, { status })]) });
+  await tell(wrapper, sampleMembers([sampleRow(1, { status })]));
   expect(wrapper.text()).toContain(text);
 });
