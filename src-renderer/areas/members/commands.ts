@@ -13,12 +13,10 @@ export function registerMemberCommands(): void {
   const members = useMembers();
   provideClusterTabPlace();
   // The stage needs a cluster, and has no dock.
-  watch(
-    () => connection.ref,
-    (ref) => {
-      if (ref === null) stopPresenting();
-    },
-  );
+  const hasCluster = () => connection.ref !== null && !connection.snapshot;
+  watch(hasCluster, (has) => {
+    if (!has) stopPresenting();
+  });
   watch(useDock().asked, stopPresenting);
 
   registerCommands((): readonly Command[] => {
@@ -28,7 +26,7 @@ export function registerMemberCommands(): void {
         title: t('members.command.refresh'),
         group: t('members.title'),
         shortcut: 'F5',
-        enabled: () => connection.ref !== null,
+        enabled: hasCluster,
         run: () => void members.refresh(),
       },
       {
@@ -37,7 +35,7 @@ export function registerMemberCommands(): void {
         group: t('members.title'),
         shortcut: 'F11',
         otherShortcut: isPresenting.value ? 'Escape' : undefined,
-        enabled: () => connection.ref !== null,
+        enabled: hasCluster,
         run: isPresenting.value ? stopPresenting : startPresenting,
       },
     ];

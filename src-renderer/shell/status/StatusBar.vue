@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { Crown } from '@lucide/vue';
 import type { Health } from '@shared/contract/health';
-import { quotaOf } from '@shared/contract/local';
 import { glanceOf } from '@shared/health/glance';
 import { isAlive, isLosingData } from '@shared/local/running';
 import { computed } from 'vue';
@@ -9,7 +8,7 @@ import { t } from '../../i18n/text';
 import { alarmsText } from '../../members/alarms';
 import { toneOf } from '../../members/health-tone';
 import { isSlowLink } from '../../members/slow-link';
-import { formatBytes, formatMs, formatNumber, formatQuota, formatUsed } from '../../words/format';
+import { formatMs, formatNumber } from '../../words/format';
 import { useMembers } from '../../members/members';
 import { viewNodes } from '../../members/nodes';
 import { useConnection } from '../../connection/current';
@@ -17,6 +16,7 @@ import ChangeButtons from '../../changes/ChangeButtons.vue';
 import JournalStatus from '../../changes/JournalStatus.vue';
 import JobsStatus from '../../jobs/JobsStatus.vue';
 import { engineInfo, transportState, transportTrouble } from '../../rpc/engine';
+import DatabaseFigure from './DatabaseFigure.vue';
 import StatusFigure from './StatusFigure.vue';
 import { summarise } from './summary';
 
@@ -24,9 +24,7 @@ import { summarise } from './summary';
 const connection = useConnection();
 const members = useMembers();
 const health = computed(() => members.state?.health ?? null);
-const summary = computed(
-  () => members.state && summarise(members.state, connection.cluster && quotaOf(connection.cluster.tuning)),
-);
+const summary = computed(() => members.state && summarise(members.state));
 /** How many local nodes count here, but not for the quorum. */
 const withoutVote = computed(() => {
   const nodes = connection.cluster ? viewNodes(connection.cluster, members.state) : [];
@@ -55,13 +53,6 @@ function leaderHint({ headline, leader }: Health): string {
   return leader ? t('shell.status.leaderHint') : t(`shell.status.vacantHint.${vacancy.value}`);
 }
 const slow = computed(() => summary.value !== null && isSlowLink(summary.value));
-const db = computed(() => {
-  const { dbSize, quota } = summary.value ?? { dbSize: null, quota: null };
-  if (dbSize === null) return null;
-  return quota === null
-    ? formatBytes(dbSize)
-    : t('shell.status.dbOf', { size: formatUsed(dbSize, quota), quota: formatQuota(quota) });
-});
 </script>
 
 <template>
@@ -129,9 +120,7 @@ const db = computed(() => {
           {{ t('shell.status.revision') }}
           <b class="font-medium text-ink">{{ formatNumber(summary.revision) }}</b>
         </StatusFigure>
-        <StatusFigure v-if="db" :hint="t('shell.status.dbHint')">
-          {{ t('shell.status.db') }} <b class="font-medium text-ink">{{ db }}</b>
-        </StatusFigure>
+        <DatabaseFigure />
         <StatusFigure v-if="summary.roundTripMs !== null && slow" :hint="t('shell.status.slowHint')">
           <b class="font-medium text-warn">{{
             t('shell.status.slow', { rtt: formatMs(summary.roundTripMs) })

@@ -9,7 +9,7 @@ import { until } from '../../support/until';
 it('a member that is down stops a defragmentation before it begins, unless it is forced', async () => {
   const cluster = await forTest(startCluster({ size: 3 }));
   const { storage, ended, recorded } = serveStorage(cluster.endpoints);
-  await cluster.node('n2').stop();
+  await cluster.node('n2').kill('SIGTERM');
   expect(await ended(storage.defragment(connection, {}))).toMatchObject({
     trouble: { failure: { code: 'MEMBER_UNHEALTHY', data: { member: 'n2' } } },
   });
@@ -56,7 +56,7 @@ it('a value that differs on one member gives it another hash, although no alarm 
   await cluster.etcdctl(['put', 'k', 'the true value']);
   await storage.compareHashes(connection);
   const damaged = cluster.node('n3');
-  await damaged.stop();
+  await damaged.kill('SIGTERM');
   const file = join(damaged.dataFolder, 'member', 'snap', 'db');
   await writeFile(file, (await readFile(file, 'latin1')).replaceAll('the true value', 'a false value!'), 'latin1');
   damaged.start();
