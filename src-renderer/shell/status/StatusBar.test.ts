@@ -49,7 +49,7 @@ function show(state: MembersState | null) {
   members.state = state && withHealth(state, { cluster: connection.cluster });
   return mount(StatusBar, {
     global: {
-      stubs: { JobsStatus: true, JournalStatus: true },
+      stubs: { JobsStatus: true, JournalStatus: true, DatabaseFigure: true },
     },
   });
 }

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { startCluster } from '../../support/etcd/etcd';
+import { forTest } from '../../support/for-test';
+import { shellUser } from '../../support/shell-user';
+
+it('a script compacts and defragments, and nothing happens without --yes', async () => {
+  const cluster = await forTest(startCluster({ size: 1 }));
+  const { quorate } = await shellUser(undefined, { ETCDCTL_ENDPOINTS: cluster.endpoints.join() });
+  for (let at = 0; at < 20; at++) await cluster.etcdctl(['put', 'k', 'x'.repeat(100_000)]);
+
+  const refused = await quorate('compact');
+  expect(refused.code).toBe(2);
+  expect(refused.stderr).toMatch(/Revisions 1 to 10 will be lost.*--yes/s);
+  const compacted = await quorate('compact', '--keep', '2', '--yes', '--json');
+  expect(JSON.parse(compacted.stdout)).toEqual({ oldest: '1', newest: '21', revision: '19', done: true });
+  await cluster.etcdctl(['get', 'k', '--rev=19']);
+  await expect(cluster.etcdctl(['get', 'k', '--rev=18'])).rejects.toThrow('compacted');
+
+  const defragmented = await quorate('defrag', '--yes');
+  expect(defragmented.stderr).toMatch(/This releases about 1\.\d MB/);
+  expect(defragmented.stdout).toMatch(/^Defragmented 1 member, which released 1\.\d MB/);
+  expect(defragmented.code).toBe(0);
+});
