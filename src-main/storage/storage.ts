@@ -13,9 +13,9 @@ import type { Connections } from '../connections/connections';
 import { expectedClusterOf } from '../etcd/expected-cluster';
 import { type Revisions, revisionsOf } from '../etcd/past/span';
 import type { Jobs } from '../jobs/jobs';
-import { compactCommand, compactTo } from '../members/alarm-steps';
 import type { Metrics } from '../metrics/metrics';
 import type { UsageSummaries } from '../usage/summary';
+import { compactHistory } from './compact';
 import { defragmentInTurn, type DefragmentOptions } from './defragment';
 import { Gauge } from './gauge';
 import { compareHashes } from './hashes';
@@ -61,9 +61,7 @@ export class Storage implements Disposable {
       connection,
       work: async ({ signal, step }) => {
         step('compacting', {});
-        const options = { ...expectedClusterOf(from), signal };
-        await target.recorded(compactCommand(revision), () => compactTo(target.client, revision, options));
-        await target.members.refresh();
+        await compactHistory(target, revision, { ...expectedClusterOf(from), signal });
         return {};
       },
     }).id;

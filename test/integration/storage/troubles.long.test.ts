@@ -1,6 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { Maintenance } from '../../../src-main/etcd/gen/maintenance_pb';
 import { startCluster } from '../../support/etcd/etcd';
 import { forTest } from '../../support/for-test';
 import { connection, serveStorage } from '../../support/served-storage';
@@ -20,7 +21,7 @@ it('a member that is down stops a defragmentation before it begins, unless it is
 
 it('a member that becomes the leader meanwhile is taken last', async () => {
   const cluster = await forTest(startCluster({ size: 3 }));
-  const { storage, ended, steps, jobs } = serveStorage(cluster.endpoints);
+  const { storage, ended, steps, jobs, client } = serveStorage(cluster.endpoints);
   const { members } = await storage.current(connection);
   const [first, second] = members.filter(({ isLeader }) => !isLeader);
   const old = members.find(({ isLeader }) => isLeader);
@@ -32,7 +33,7 @@ it('a member that becomes the leader meanwhile is taken last', async () => {
   });
   await until('the first turn has begun', () => steps(job).length === 1);
   await hanging.dispose();
-  await cluster.node(old.name).etcdctl(['move-leader', second.memberId]);
+  await client.callAt(old.endpoint, Maintenance.method.moveLeader, { targetID: BigInt(`0x${second.memberId}`) });
   cluster.node(first.name).resume();
   await ended(job);
   expect(steps(job).filter((step) => /^(follower|leader)/.test(step))).toEqual([
