@@ -22,7 +22,8 @@ export const compact: Run<Options> = (invocation) =>
     const { revision } = options;
     if (revision !== undefined && revision > history.newest)
       throw new CommandError('REVISION_FUTURE', words.future(revision, history.newest));
-    const kept = revision === undefined ? (options.keep ?? keptByDefault(history)) : history.newest - revision;
+    const kept =
+      revision === undefined ? (options.keep ?? keptByDefault(history)) : history.newest - revision;
     const point = compactionPoint(history, kept);
     const data = { ...told, revision: point };
     if (point === null) return { data, lines: [t('storage.compact.nothing')], work: null };
@@ -35,7 +36,8 @@ export const compact: Run<Options> = (invocation) =>
       ],
       work: {
         question: words.askToCompact(name),
-        start: (confirmed) => engine.storage.compact({ connection, revision: String(point), from }, confirmed),
+        start: (confirmed) =>
+          engine.storage.compact({ connection, revision: String(point), from }, confirmed),
       },
     };
   });

@@ -18,11 +18,19 @@ export const defrag: Run<MaintenanceOptions & { readonly force?: boolean }> = (i
     if (hindrance && !(force && mayForce(state)))
       throw errorOf({ kind: 'failure', failure: hindrance }, mayForce(state) ? words.mayForce : '');
     const order = defragmentOrder(state.members);
-    const members = order.map(({ name, endpoint, isLeader, size, inUse }) => ({ name, endpoint, isLeader, size, inUse }));
+    const members = order.map(({ name, endpoint, isLeader, size, inUse }) => ({
+      name,
+      endpoint,
+      isLeader,
+      size,
+      inUse,
+    }));
     return {
       data: { members, unreached, gainBytes: gainOf(order) },
       lines: [
-        ...members.map((each) => words.member(each.name, formatBytes(each.size), formatBytes(each.inUse), each.isLeader)),
+        ...members.map((each) =>
+          words.member(each.name, formatBytes(each.size), formatBytes(each.inUse), each.isLeader),
+        ),
         gainText(order),
         ...defragmentNotes(state),
         ...(hindrance ? [failureText(hindrance).what] : []),

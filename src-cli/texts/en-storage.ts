@@ -15,7 +15,8 @@ export const storage = {
     yes: 'do not ask',
   },
   notWhole: 'It must be a whole number, 0 or more.',
-  future: (revision: bigint, newest: bigint) => `The cluster is at revision ${newest}, and has no revision ${revision}.`,
+  future: (revision: bigint, newest: bigint) =>
+    `The cluster is at revision ${newest}, and has no revision ${revision}.`,
   member: (name: string, now: string, after: string, isLeader: boolean) =>
     `${name}${isLeader ? ' (leader)' : ''}: ${now} now, about ${after} afterwards`,
   mayForce: 'With --force, it goes on with the members that answer.',

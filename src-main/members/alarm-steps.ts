@@ -2,7 +2,12 @@ import type { Alarm } from '@shared/contract/members';
 import { isFailure } from '../base/failure';
 import type { EtcdctlCommand } from '../base/etcdctl/recorder';
 import { compact, range } from '../etcd/calls/kv';
-import { AlarmRequest_AlarmAction, AlarmType, type HashKVResponse, Maintenance } from '../etcd/gen/maintenance_pb';
+import {
+  AlarmRequest_AlarmAction,
+  AlarmType,
+  type HashKVResponse,
+  Maintenance,
+} from '../etcd/gen/maintenance_pb';
 import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
 
@@ -44,8 +49,18 @@ export async function defragment(
  * The hash of one member's keys and their history, up to a revision; 0 is its latest. The member reads its whole database for it.
  * Works during a CORRUPT alarm. Needs root; a learner refuses it.
  */
-export function hashOf(client: EtcdClient, endpoint: string, revision = 0n, options: CallOptions = {}): Promise<HashKVResponse> {
-  return client.callAt(endpoint, Maintenance.method.hashKV, { revision }, { deadlineMs: LONG_MS, ...options });
+export function hashOf(
+  client: EtcdClient,
+  endpoint: string,
+  revision = 0n,
+  options: CallOptions = {},
+): Promise<HashKVResponse> {
+  return client.callAt(
+    endpoint,
+    Maintenance.method.hashKV,
+    { revision },
+    { deadlineMs: LONG_MS, ...options },
+  );
 }
 
 /** Ends an alarm. Through Raft. NO_SPACE is raised again at the next write when there is still too little space. */

@@ -8,10 +8,7 @@ import type { EtcdClient } from '../etcd/client/client';
 import { expectedClusterOf } from '../etcd/expected-cluster';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
-import {
-  disarm,
-  disarmCommand,
-} from './alarm-steps';
+import { disarm, disarmCommand } from './alarm-steps';
 import { tryAddresses } from './addresses';
 import { RemoteMembership } from './remote-membership';
 import { LiveHealth, type Narration } from './live-health';

@@ -18,18 +18,22 @@ export function storageArea({ storage, connections }: Needs, os: Implementer['st
       return serveLive(followed.state, signal, followed);
     }),
     current: os.current.handler(({ input }) => storage.current(input.connection)),
-    revisions: os.revisions.handler(async ({ input: { connection }, signal = new AbortController().signal }) => {
-      const { oldest, newest } = await storage.revisions(connection, signal);
-      const from = asReadFrom(connections.client(connection).lineage.present);
-      return { oldest: String(oldest), newest: String(newest), from };
-    }),
+    revisions: os.revisions.handler(
+      async ({ input: { connection }, signal = new AbortController().signal }) => {
+        const { oldest, newest } = await storage.revisions(connection, signal);
+        const from = asReadFrom(connections.client(connection).lineage.present);
+        return { oldest: String(oldest), newest: String(newest), from };
+      },
+    ),
     compact: os.compact.handler(({ input: { connection, revision, from } }) => ({
       job: storage.compact(connection, BigInt(revision), from),
     })),
     defragment: os.defragment.handler(({ input: { connection, ...options } }) => ({
       job: storage.defragment(connection, options),
     })),
-    compareHashes: os.compareHashes.handler(({ input, signal }) => storage.compareHashes(input.connection, signal)),
+    compareHashes: os.compareHashes.handler(({ input, signal }) =>
+      storage.compareHashes(input.connection, signal),
+    ),
   };
   return {
     router,

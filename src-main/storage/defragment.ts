@@ -31,11 +31,14 @@ export async function defragmentInTurn(
 ): Promise<JobResult<'defragment'>> {
   const { client, members, recorded } = target;
   const done = new Set<string>();
-  const leftOf = (all: readonly Answering[]) => defragmentOrder(all).filter(({ memberId }) => !done.has(memberId));
+  const leftOf = (all: readonly Answering[]) =>
+    defragmentOrder(all).filter(({ memberId }) => !done.has(memberId));
   let releasedBytes = 0;
   for (;;) {
     step('checking', {});
-    const left = leftOf(answeringIn(await (force ? askUnless(members, obstacleIn) : healthy(target, signal))));
+    const left = leftOf(
+      answeringIn(await (force ? askUnless(members, obstacleIn) : healthy(target, signal))),
+    );
     const [next] = left;
     if (!next) break;
     const { endpoint, name: member } = next;

@@ -57,7 +57,9 @@ export class Gauge implements Disposable {
       const learning = this.#learnQuotas(members.value);
       if (learning === awaited) return;
       awaited = learning;
-      learning.then(publish).catch((error: unknown) => this.sources.log.error('could not read the quotas', { error }));
+      learning
+        .then(publish)
+        .catch((error: unknown) => this.sources.log.error('could not read the quotas', { error }));
     };
     store.add(members.onChange(update));
     store.add(usage.onChange(publish));
@@ -90,7 +92,18 @@ export class Gauge implements Disposable {
     this.#trends.set(`${clusterId} ${memberId}`, trend);
     trend.note(Date.parse(at), size);
     const inUse = Math.min(size, dbSizeInUse ?? size);
-    return { memberId, name, endpoint, isLeader, isLearner, size, inUse, quota, quotaSource, growth: trend.growth(quota) };
+    return {
+      memberId,
+      name,
+      endpoint,
+      isLeader,
+      isLearner,
+      size,
+      inUse,
+      quota,
+      quotaSource,
+      growth: trend.growth(quota),
+    };
   }
 
   /** Reads the metrics if a remote member tells no quota, and they were not read lately. */

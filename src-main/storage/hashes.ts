@@ -59,13 +59,20 @@ async function round(target: Target, at: 'named' | 'latest', report: Report): Pr
   return {
     revision: String(revision),
     voters: votersOf(state)?.length ?? voters.length,
-    hashes: answers.map(({ name, answer }) => ({ name, hash: answer.hash })).sort((a, b) => a.name.localeCompare(b.name)),
+    hashes: answers
+      .map(({ name, answer }) => ({ name, hash: answer.hash }))
+      .sort((a, b) => a.name.localeCompare(b.name)),
     isMixed: new Set(answers.map(({ version }) => version)).size > 1,
   };
 }
 
 /** A member that has applied the log and still lacks the revision has lost writes. It hashes what it has. */
-async function hashAt(target: Target, endpoint: string, revision: bigint, signal: AbortSignal): Promise<HashKVResponse> {
+async function hashAt(
+  target: Target,
+  endpoint: string,
+  revision: bigint,
+  signal: AbortSignal,
+): Promise<HashKVResponse> {
   try {
     return await target.recorded(hashCommand(endpoint, revision), () =>
       hashOf(target.client, endpoint, revision, { signal }),

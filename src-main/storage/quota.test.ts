@@ -10,6 +10,9 @@ test.each([
   [null, -1, null, 1, null, 'off'],
   [null, null, null, 1, DEFAULT_QUOTA, 'assumed'],
   [null, null, null, DEFAULT_QUOTA + 1, null, 'unknown'],
-])('status %s, metrics %s, settings %s and size %s give the quota %s (%s)', (dbSizeQuota, metrics, settings, dbSize, quota, quotaSource) => {
-  expect(quotaFrom({ dbSizeQuota, dbSize }, { metrics, settings })).toEqual({ quota, quotaSource });
-});
+])(
+  'status %s, metrics %s, settings %s and size %s give the quota %s (%s)',
+  (dbSizeQuota, metrics, settings, dbSize, quota, quotaSource) => {
+    expect(quotaFrom({ dbSizeQuota, dbSize }, { metrics, settings })).toEqual({ quota, quotaSource });
+  },
+);

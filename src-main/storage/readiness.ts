@@ -1,5 +1,11 @@
 import type { FailureValue } from '@shared/contract/base/failures';
-import { keepsStatus, type MembersState, type MemberStatus, onePerMember, raisedAlarms } from '@shared/contract/members';
+import {
+  keepsStatus,
+  type MembersState,
+  type MemberStatus,
+  onePerMember,
+  raisedAlarms,
+} from '@shared/contract/members';
 import { healthOf } from '@shared/health/health';
 import { Failure } from '../base/failure';
 import type { MembersSource } from '../members/source';
@@ -37,7 +43,10 @@ export async function askMembers(source: MembersSource): Promise<MembersState> {
 }
 
 /** As `askMembers`, but fails with what `objection` finds. */
-export async function askUnless(source: MembersSource, objection: (state: MembersState) => FailureValue | null): Promise<MembersState> {
+export async function askUnless(
+  source: MembersSource,
+  objection: (state: MembersState) => FailureValue | null,
+): Promise<MembersState> {
   const state = await askMembers(source);
   const found = objection(state);
   if (found) throw new Failure(found.code, found.data);

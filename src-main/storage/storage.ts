@@ -104,7 +104,9 @@ export class Storage implements Disposable {
   isWriting(to: ConnectionRef): boolean {
     return this.needs.jobs.state.value.jobs.some(
       ({ kind, status, connection }) =>
-        (kind === 'compact' || kind === 'defragment') && status.state === 'running' && isDeepStrictEqual(connection, to),
+        (kind === 'compact' || kind === 'defragment') &&
+        status.state === 'running' &&
+        isDeepStrictEqual(connection, to),
     );
   }
 

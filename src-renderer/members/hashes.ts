@@ -37,7 +37,10 @@ export function useHashComparison(subject: () => unknown = () => null) {
 }
 
 /** Says whose data differs from that of a majority of all voters, which may be more than those that were asked. */
-function verdictOf({ hashes, voters, revision, isMixed }: HashComparison, kind: ConnectionRef['kind']): Verdict {
+function verdictOf(
+  { hashes, voters, revision, isMixed }: HashComparison,
+  kind: ConnectionRef['kind'],
+): Verdict {
   const groups = [...new Set(hashes.map(({ hash }) => hash))].map((one) =>
     hashes.filter(({ hash }) => hash === one),
   );

@@ -15,6 +15,10 @@ test('the fullest member is measured by its own quota', () => {
 });
 
 test('a defragmentation takes the leader last, and no learner', () => {
-  const members = ['leader', 'learner', 'follower'].map((role) => ({ role, isLeader: role === 'leader', isLearner: role === 'learner' }));
+  const members = ['leader', 'learner', 'follower'].map((role) => ({
+    role,
+    isLeader: role === 'leader',
+    isLearner: role === 'learner',
+  }));
   expect(defragmentOrder(members).map(({ role }) => role)).toEqual(['follower', 'leader']);
 });

@@ -1,7 +1,15 @@
-import type { MemberSpace, StorageState } from '../contract/storage';
 import { LIMITS } from './limits';
 
-type Filled = Pick<MemberSpace, 'size' | 'quota'>;
+/** A member's database. Bytes. */
+interface Filled {
+  readonly size: number;
+  readonly quota: number | null;
+}
+
+interface Role {
+  readonly isLeader: boolean;
+  readonly isLearner: boolean;
+}
 
 /** The share of its quota that a database takes; 0 without a quota. */
 function shareOfQuota({ size, quota }: Filled): number {
@@ -21,18 +29,24 @@ export function fullestOf<T extends Filled>(members: readonly T[]): T | null {
 }
 
 /** About how many bytes a defragmentation of these members releases. */
-export function gainOf(members: readonly Pick<MemberSpace, 'size' | 'inUse'>[]): number {
+export function gainOf(members: readonly { readonly size: number; readonly inUse: number }[]): number {
   return members.reduce((sum, { size, inUse }) => sum + Math.max(0, size - inUse), 0);
 }
 
 /** The members that a defragmentation takes, in its order: followers, then the leader. A learner refuses it. */
-export function defragmentOrder<T extends Pick<MemberSpace, 'isLeader' | 'isLearner'>>(
-  members: readonly T[],
-): T[] {
-  return members.filter(({ isLearner }) => !isLearner).sort((a, b) => Number(a.isLeader) - Number(b.isLeader));
+export function defragmentOrder<T extends Role>(members: readonly T[]): T[] {
+  return members
+    .filter(({ isLearner }) => !isLearner)
+    .sort((a, b) => Number(a.isLeader) - Number(b.isLeader));
 }
 
 /** Whether something hinders a defragmentation that the user may overrule. */
-export function mayForce({ hindrance, members }: StorageState): boolean {
+export function mayForce({
+  hindrance,
+  members,
+}: {
+  readonly hindrance: { readonly code: string } | null;
+  readonly members: readonly Role[];
+}): boolean {
   return hindrance !== null && hindrance.code !== 'THROUGH_PROXY' && defragmentOrder(members).length > 0;
 }

@@ -13,7 +13,10 @@ it('the status bar leads to a nearly full cluster, which is compacted, defragmen
   const warning = page.getByRole('contentinfo').getByRole('button', { name: /of 8 MiB · 8\d% full/ });
 
   await warning.click();
-  await spaces.getByRole('listitem', { name: 'n2' }).getByText(/8\d% full/).waitFor();
+  await spaces
+    .getByRole('listitem', { name: 'n2' })
+    .getByText(/8\d% full/)
+    .waitFor();
   await page.reload();
   await page.getByRole('tab', { name: 'Storage', selected: true }).waitFor();
 

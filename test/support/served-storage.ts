@@ -36,10 +36,13 @@ export function serveStorage(endpoints: readonly string[]) {
     client: remote.client,
     recorded,
     /** How a job ended. */
-    ended: async (id: string) => (await until('the job has ended', () => jobs.state.value.jobs.find(hasEnded(id)))).status,
+    ended: async (id: string) =>
+      (await until('the job has ended', () => jobs.state.value.jobs.find(hasEnded(id)))).status,
     /** The steps of a job that name a member, such as `leader n2`. */
     steps: (id: string) =>
-      jobs.steps(id).value.steps.flatMap(({ code, data }) => ('member' in data ? `${code} ${data.member}` : [])),
+      jobs
+        .steps(id)
+        .value.steps.flatMap(({ code, data }) => ('member' in data ? `${code} ${data.member}` : [])),
     /** Writes that many versions of one key, 100 kB each. */
     async churn(versions: number): Promise<void> {
       for (let at = 0; at < versions; at++)

@@ -7,7 +7,8 @@ import { ConnectionView } from './views/connection-view';
 export async function connectNearlyFull(page: Page): Promise<TestCluster> {
   const cluster = await startCluster({ size: 3, flags: [`--quota-backend-bytes=${8 * 2 ** 20}`] });
   try {
-    for (let at = 0; at < 66; at++) await cluster.etcdctl(['put', `/reports/${at % 12}`, 'x'.repeat(100_000)]);
+    for (let at = 0; at < 66; at++)
+      await cluster.etcdctl(['put', `/reports/${at % 12}`, 'x'.repeat(100_000)]);
     const connections = new ConnectionView(page);
     await connections.openNew();
     await connections.type({ Name: 'reports', Endpoints: cluster.endpoints.join('\n') });
@@ -59,7 +60,10 @@ export const storageScreens: readonly Screen[] = [
     show: async ({ page }) => {
       await page.keyboard.press('Escape');
       await shown?.dispose();
-      await page.getByRole('img', { name: /of 8 MiB/ }).first().waitFor({ state: 'detached' });
+      await page
+        .getByRole('img', { name: /of 8 MiB/ })
+        .first()
+        .waitFor({ state: 'detached' });
     },
   },
 ];

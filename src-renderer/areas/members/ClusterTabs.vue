@@ -25,7 +25,10 @@ const tabs = [
       <div class="flex h-full flex-col overflow-y-auto pt-2"><slot /></div>
     </template>
     <template v-for="{ id, component } in added" :key="id" #[id]>
-      <div class="h-full overflow-y-auto"><div v-if="id === 'storage'" class="pt-3 empty:hidden"><slot name="alarms" /></div><component :is="component" /></div>
+      <div class="h-full overflow-y-auto">
+        <div v-if="id === 'storage'" class="pt-3 empty:hidden"><slot name="alarms" /></div>
+        <component :is="component" />
+      </div>
     </template>
   </UiTabs>
 </template>

@@ -48,7 +48,9 @@ const kept = computed(() => {
   if (choice.value === 'none') return 0n;
   return isWhole(typed.value, 0) ? BigInt(typed.value) : null;
 });
-const point = computed(() => (history.value && kept.value !== null ? compactionPoint(history.value, kept.value) : null));
+const point = computed(() =>
+  history.value && kept.value !== null ? compactionPoint(history.value, kept.value) : null,
+);
 const extent = computed(() => {
   const past = history.value ? history.value.newest - history.value.oldest : 0n;
   return t('storage.compact.has', { n: formatNumber(past) }, Number(past));

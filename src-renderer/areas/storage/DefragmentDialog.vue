@@ -53,7 +53,11 @@ async function defragment(): Promise<void> {
             </tr>
           </thead>
           <tbody>
-            <tr v-for="{ memberId, name, isLeader, size, inUse } in order" :key="memberId" class="border-t border-line">
+            <tr
+              v-for="{ memberId, name, isLeader, size, inUse } in order"
+              :key="memberId"
+              class="border-t border-line"
+            >
               <th scope="row" class="py-1 text-left font-normal wrap-anywhere">
                 {{ name }} <UiBadge v-if="isLeader" tone="muted">{{ t('storage.leader') }}</UiBadge>
               </th>
@@ -70,7 +74,12 @@ async function defragment(): Promise<void> {
     </div>
     <template #footer>
       <UiButton @click="emit('close')">{{ t('ui.cancel') }}</UiButton>
-      <UiButton :variant="force ? 'danger' : 'primary'" :disabled="!isReady" :busy="underWay.busy('defragment')" @click="defragment">
+      <UiButton
+        :variant="force ? 'danger' : 'primary'"
+        :disabled="!isReady"
+        :busy="underWay.busy('defragment')"
+        @click="defragment"
+      >
         {{ t('storage.defragment.submit') }}
       </UiButton>
     </template>

@@ -39,7 +39,12 @@ const amountOf = ({ bytes, isEstimate }: Part) =>
       <UiBadge v-if="member.isLeader" tone="muted">{{ t('storage.leader') }}</UiBadge>
       <UiBadge v-else-if="member.isLearner" tone="muted">{{ t('storage.learner') }}</UiBadge>
       <span class="ml-auto tabular-nums">{{ sizeText(member) }}</span>
-      <UiBadge v-if="fullness !== 'roomy'" :tone="fullness === 'full' ? 'danger' : 'warn'" :icon="TriangleAlert">{{ shareText(member) }}</UiBadge>
+      <UiBadge
+        v-if="fullness !== 'roomy'"
+        :tone="fullness === 'full' ? 'danger' : 'warn'"
+        :icon="TriangleAlert"
+        >{{ shareText(member) }}</UiBadge
+      >
       <span v-else class="text-ink-muted tabular-nums">{{ shareText(member) }}</span>
     </div>
     <div
@@ -62,7 +67,9 @@ const amountOf = ({ bytes, isEstimate }: Part) =>
     </div>
     <div class="flex flex-wrap gap-x-4 gap-y-0.5 text-xs text-ink-muted">
       <span v-for="part in parts" :key="part.kind" class="flex items-center gap-1.5">
-        <span class="flex size-2.5 border border-line-strong" :class="TONES[fullness]" aria-hidden="true"><span class="flex-1" :class="FILLS[part.kind]" /></span>
+        <span class="flex size-2.5 border border-line-strong" :class="TONES[fullness]" aria-hidden="true"
+          ><span class="flex-1" :class="FILLS[part.kind]"
+        /></span>
         {{ t(`storage.part.${part.kind}`) }} <span class="text-ink tabular-nums">{{ amountOf(part) }}</span>
       </span>
       <span class="ml-auto">{{ growthText(member.growth) }}</span>

@@ -3,21 +3,24 @@ import { defineAsyncComponent } from 'vue';
 import { type Command, registerCommands } from '../../actions/commands';
 import { useConnection } from '../../connection/current';
 import { t } from '../../i18n/text';
-import { useStorage } from '../../members/storage';
+import { useMaintenanceJob } from '../../jobs/maintenance-job';
 import { openClusterTab } from '../../navigation/cluster-tab';
 import { useMaintenance } from './maintenance';
 
 /** The commands of the Storage tab, and the dialogs that they open from anywhere. */
 const connection = useConnection();
 const maintenance = useMaintenance();
-const storage = useStorage();
+const latest = useMaintenanceJob();
 const dialogs = {
   compact: defineAsyncComponent(() => import('./CompactDialog.vue')),
   defragment: defineAsyncComponent(() => import('./DefragmentDialog.vue')),
 };
 
 registerCommands((): readonly Command[] => {
-  const shared = { group: t('storage.title'), enabled: () => connection.ref !== null && !connection.snapshot };
+  const shared = {
+    group: t('storage.title'),
+    enabled: () => connection.ref !== null && !connection.snapshot,
+  };
   return [
     { ...shared, id: 'storage.show', title: t('storage.show'), run: () => openClusterTab('storage') },
     ...(['compact', 'defragment'] as const).map((name) => ({
@@ -42,7 +45,7 @@ registerCommands((): readonly Command[] => {
 
 /** The tab shows the job. */
 function started(job: string): void {
-  storage.startedHere = job;
+  latest.startedHere = job;
   maintenance.dialog = null;
   openClusterTab('storage');
 }

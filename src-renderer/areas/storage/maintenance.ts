@@ -4,12 +4,12 @@ import { useConnection } from '../../connection/current';
 import { rolesRefusal, writeRefusal } from '../../connection/refusal';
 import { t } from '../../i18n/text';
 import { useHashComparison } from '../../members/hashes';
-import { useStorage } from '../../members/storage';
+import { useMaintenanceJob } from '../../jobs/maintenance-job';
 
 /** What the Storage tab and the palette share: the open dialog, the comparison of hashes, and why neither is possible. */
 export const useMaintenance = defineStore('storage.maintenance', () => {
   const connection = useConnection();
-  const storage = useStorage();
+  const latest = useMaintenanceJob();
   const dialog = ref<'compact' | 'defragment' | null>(null);
   // A dialog is about the cluster that was shown.
   watch(
@@ -18,7 +18,7 @@ export const useMaintenance = defineStore('storage.maintenance', () => {
   );
   const { verdict, compare, isBusy } = useHashComparison();
   const refusal = computed(() => {
-    const isRunning = storage.job?.status.state === 'running';
+    const isRunning = latest.job?.status.state === 'running';
     return writeRefusal({ kind: 'root' }) ?? (isRunning ? t('failures.MAINTENANCE_RUNNING.what') : null);
   });
   const compareRefusal = computed(() => rolesRefusal({ kind: 'root' }));

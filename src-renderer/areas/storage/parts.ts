@@ -18,5 +18,9 @@ export function partsOf({ size, inUse, quota }: MemberSpace, liveBytes: number |
           { kind: 'live', bytes: live, isEstimate: true },
           { kind: 'history', bytes: inUse - live, isEstimate: true },
         ];
-  return [...used, exact('free', size - inUse), ...(quota === null ? [] : [exact('room', Math.max(0, quota - size))])];
+  return [
+    ...used,
+    exact('free', size - inUse),
+    ...(quota === null ? [] : [exact('room', Math.max(0, quota - size))]),
+  ];
 }

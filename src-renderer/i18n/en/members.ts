@@ -65,30 +65,31 @@ export default {
       'Connect to this cluster as root to see which member raised the alarm, and the steps that end it.',
   },
 
-    hashes: {
-      compare: 'Compare data',
-      differs: 'The data of {others} differs from that of the majority ({majority}).',
-      /** A new member copies the leader's data, so none with wrong data may lead meanwhile. */
-      replace: {
-        local:
-          'Choose “Replace…” in its menu, then compare again. | Remove all of them from the cluster first, and add new nodes. Then compare again.',
-        remote:
-          'Remove it, delete its data folder, and add it again. Then compare again. | Remove all of them first, and add them again with empty data folders. Then compare again.',
-      },
-      noMajority: 'No majority is known to have the same data ({groups}).',
-      someAgree: 'Only {members} could be compared. | {members} have the same data.',
-      again:
-        'The other voting members are behind or could not be asked. Compare again when they answer and have caught up.',
-      choose: {
-        local:
-          'Quorate cannot tell whose data is right. Restore a snapshot, or stop the cluster and choose “Recover from one node…” with the node that you trust. Then disarm any alarm.',
-        remote:
-          'Quorate cannot tell whose data is right. Keep all data folders. Restore a snapshot, or rebuild the cluster from the member that you trust.',
-      },
-      allAgree:
-        'All voting members have the same data at revision {revision}. Learners cannot be compared, so replace any that you doubt.',
- mixed: 'The members run different versions of etcd, which can hash the same data differently. Compare again when they run the same one.',
+  hashes: {
+    compare: 'Compare data',
+    differs: 'The data of {others} differs from that of the majority ({majority}).',
+    /** A new member copies the leader's data, so none with wrong data may lead meanwhile. */
+    replace: {
+      local:
+        'Choose “Replace…” in its menu, then compare again. | Remove all of them from the cluster first, and add new nodes. Then compare again.',
+      remote:
+        'Remove it, delete its data folder, and add it again. Then compare again. | Remove all of them first, and add them again with empty data folders. Then compare again.',
     },
+    noMajority: 'No majority is known to have the same data ({groups}).',
+    someAgree: 'Only {members} could be compared. | {members} have the same data.',
+    again:
+      'The other voting members are behind or could not be asked. Compare again when they answer and have caught up.',
+    choose: {
+      local:
+        'Quorate cannot tell whose data is right. Restore a snapshot, or stop the cluster and choose “Recover from one node…” with the node that you trust. Then disarm any alarm.',
+      remote:
+        'Quorate cannot tell whose data is right. Keep all data folders. Restore a snapshot, or rebuild the cluster from the member that you trust.',
+    },
+    allAgree:
+      'All voting members have the same data at revision {revision}. Learners cannot be compared, so replace any that you doubt.',
+    mixed:
+      'The members run different versions of etcd, which can hash the same data differently. Compare again when they run the same one.',
+  },
 
   diverged: {
     title: 'The members have different data',

@@ -27,7 +27,8 @@ export default {
   measure: 'Measure',
   measureAgain: 'Measure again',
   quota: {
-    assumed: 'Before 3.6, etcd tells its quota only in its metrics, which could not be read. The default is assumed.',
+    assumed:
+      'Before 3.6, etcd tells its quota only in its metrics, which could not be read. The default is assumed.',
     unknown: 'Before 3.6, etcd tells its quota only in its metrics, which could not be read.',
     off: 'The quota is switched off.',
   },
@@ -39,7 +40,8 @@ export default {
     days: '{n} day | {n} days',
     far: 'Not full within a year at this rate.',
   },
-  unreached: 'No endpoint of this connection leads to {members}. Add the missing addresses to the connection.',
+  unreached:
+    'No endpoint of this connection leads to {members}. Add the missing addresses to the connection.',
   hashes: 'Compare the members’ data (hashes)',
   hashesHint: 'Hashes each member’s keys at one revision. Each member reads its whole database for that',
   compact: {
@@ -76,7 +78,8 @@ export default {
     now: 'Now',
     after: 'Afterwards',
     learners: 'etcd cannot defragment a learner, so this leaves out {members}.',
-    unreached: 'This leaves out {members}, which no endpoint leads to. Quorate only checks that the cluster has a quorum.',
+    unreached:
+      'This leaves out {members}, which no endpoint leads to. Quorate only checks that the cluster has a quorum.',
     force: 'Defragment anyway, even if the cluster stops serving meanwhile',
   },
 };

@@ -41,7 +41,9 @@ describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
     await Promise.all(writers);
 
     expect(status).toMatchObject({ state: 'done', result: { count: 3 } });
-    expect(status.state === 'done' && 'releasedBytes' in status.result && status.result.releasedBytes).toBeGreaterThan(9 * MIB);
+    expect(
+      status.state === 'done' && 'releasedBytes' in status.result && status.result.releasedBytes,
+    ).toBeGreaterThan(9 * MIB);
     expect(steps(job).map((step) => step.split(' ')[0])).toEqual(
       ['follower', 'follower', 'leader'].flatMap((role) => [role, 'catchingUp', 'released']),
     );

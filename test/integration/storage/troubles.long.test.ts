@@ -15,8 +15,13 @@ it('a member that is down stops a defragmentation before it begins, unless it is
     trouble: { failure: { code: 'MEMBER_UNHEALTHY', data: { member: 'n2' } } },
   });
   expect(recorded).toEqual([]);
-  expect(await ended(storage.defragment(connection, { force: true }))).toMatchObject({ result: { count: 2 } });
-  expect(await storage.compareHashes(connection)).toMatchObject({ voters: 3, hashes: [{ name: 'n1' }, { name: 'n3' }] });
+  expect(await ended(storage.defragment(connection, { force: true }))).toMatchObject({
+    result: { count: 2 },
+  });
+  expect(await storage.compareHashes(connection)).toMatchObject({
+    voters: 3,
+    hashes: [{ name: 'n1' }, { name: 'n3' }],
+  });
 });
 
 it('a member that becomes the leader meanwhile is taken last', async () => {
@@ -33,7 +38,9 @@ it('a member that becomes the leader meanwhile is taken last', async () => {
   });
   await until('the first turn has begun', () => steps(job).length === 1);
   await hanging.dispose();
-  await client.callAt(old.endpoint, Maintenance.method.moveLeader, { targetID: BigInt(`0x${second.memberId}`) });
+  await client.callAt(old.endpoint, Maintenance.method.moveLeader, {
+    targetID: BigInt(`0x${second.memberId}`),
+  });
   cluster.node(first.name).resume();
   await ended(job);
   expect(steps(job).filter((step) => /^(follower|leader)/.test(step))).toEqual([
@@ -59,7 +66,11 @@ it('a value that differs on one member gives it another hash, although no alarm 
   const damaged = cluster.node('n3');
   await damaged.kill('SIGTERM');
   const file = join(damaged.dataFolder, 'member', 'snap', 'db');
-  await writeFile(file, (await readFile(file, 'latin1')).replaceAll('the true value', 'a false value!'), 'latin1');
+  await writeFile(
+    file,
+    (await readFile(file, 'latin1')).replaceAll('the true value', 'a false value!'),
+    'latin1',
+  );
   damaged.start();
   await cluster.healthy();
   await until('all answer', async () => (await storage.current(connection)).members.length === 3);

@@ -7,6 +7,7 @@ import { effectScope, shallowReactive } from 'vue';
 import { registerCommands } from '../../../actions/commands';
 import type { useConnection } from '../../../connection/current';
 import type { StorePart } from '../../../connection/store-part.fixture';
+import type { useMaintenanceJob } from '../../../jobs/maintenance-job';
 import {
   memberIds,
   sampleCluster,
@@ -32,13 +33,17 @@ const confirmed = { context: { confirmed: true } };
 vi.mock('../../../connection/current', () => ({ useConnection: () => connection }));
 const members = shallowReactive({ state: sampleMembers() });
 vi.mock('../../../members/members', () => ({ useMembers: () => members }));
-const storage: StorePart<typeof useStorage, 'state' | 'job' | 'startedHere' | 'runs'> = shallowReactive({
-  state: null,
+const latest: StorePart<typeof useMaintenanceJob, 'job' | 'startedHere' | 'runs'> = shallowReactive({
   job: null,
   startedHere: null,
   runs: () => false,
 });
-vi.mock('../../../members/storage', async (original) => ({ ...(await original<object>()), useStorage: () => storage }));
+vi.mock('../../../jobs/maintenance-job', () => ({ useMaintenanceJob: () => latest }));
+const storage: StorePart<typeof useStorage, 'state'> = shallowReactive({ state: null });
+vi.mock('../../../members/storage', async (original) => ({
+  ...(await original<object>()),
+  useStorage: () => storage,
+}));
 enableAutoUnmount(afterEach);
 
 const MB = 1_000_000;
@@ -78,7 +83,7 @@ function tell(wrapper: ReturnType<typeof show>, state: MembersState): Promise<vo
 async function finish(kind: 'compact' | 'defragment'): Promise<void> {
   const id = crypto.randomUUID();
   for (const state of ['running', 'done']) {
-    Object.assign(storage, { startedHere: id, job: { id, kind, status: { state } } });
+    Object.assign(latest, { startedHere: id, job: { id, kind, status: { state } } });
     await flushPromises();
   }
 }
@@ -116,7 +121,11 @@ test('a full database names the member, and each step is one button that says wh
   const scope = effectScope();
   onTestFinished(() => scope.stop());
   const jobs = ['compact', 'defragment'] as const;
-  scope.run(() => registerCommands(jobs.map((kind) => ({ id: `storage.${kind}`, title: kind, run: () => void finish(kind) }))));
+  scope.run(() =>
+    registerCommands(
+      jobs.map((kind) => ({ id: `storage.${kind}`, title: kind, run: () => void finish(kind) })),
+    ),
+  );
   for (const at of jobs.keys()) {
     expect(wrapper.findAll('li')[at]?.text()).not.toContain('Done');
     await buttons[at]?.trigger('click');
@@ -356,10 +365,13 @@ test('the banner says when the member that the alarm names has left', async () =
 test('a step that ends after the user has switched connections is not marked as done there', async () => {
   const wrapper = show(raised('NOSPACE'));
   onTestFinished(() => void Object.assign(connection, { ref }));
-  Object.assign(storage, { startedHere: 'j', job: { id: 'j', kind: 'compact', status: { state: 'running' } } });
+  Object.assign(latest, {
+    startedHere: 'j',
+    job: { id: 'j', kind: 'compact', status: { state: 'running' } },
+  });
   Object.assign(connection, { ref: { kind: 'local', cluster: 'c2' } });
   await flushPromises();
-  Object.assign(storage, { job: { id: 'j', kind: 'compact', status: { state: 'done' } } });
+  Object.assign(latest, { job: { id: 'j', kind: 'compact', status: { state: 'done' } } });
   await flushPromises();
   expect(wrapper.text()).not.toContain('Done');
 });

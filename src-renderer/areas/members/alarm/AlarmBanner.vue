@@ -12,6 +12,7 @@ import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { alarmsOf, hiddenAlarmsOf, namesOf } from '../../../members/alarms';
 import { useHashComparison } from '../../../members/hashes';
+import { useMaintenanceJob } from '../../../jobs/maintenance-job';
 import { hasKnownQuota, useStorage } from '../../../members/storage';
 import { engine } from '../../../rpc/engine';
 import { asConfirmed } from '../../../rpc/wire';
@@ -39,9 +40,14 @@ const noSpace = computed(() => alarms.value.filter(({ alarm }) => alarm.kind ===
 const corrupt = computed(() => alarms.value.filter(({ alarm }) => alarm.kind === 'corrupt'));
 
 const members = computed(() =>
-  onePerMember((state?.rows ?? []).flatMap(({ name, status, failure }) => (status && !failure ? { name, ...status } : []))),
+  onePerMember(
+    (state?.rows ?? []).flatMap(({ name, status, failure }) =>
+      status && !failure ? { name, ...status } : [],
+    ),
+  ),
 );
 const storage = useStorage();
+const latest = useMaintenanceJob();
 const spaces = computed(() => storage.state?.members ?? []);
 
 const voters = computed(() => members.value.filter(({ isLearner }) => !isLearner));
@@ -100,7 +106,9 @@ const noSpaceText = computed(() => {
 const hasRoom = computed(() => {
   const isHalfEmpty = ({ memberId }: { readonly memberId: string }) =>
     spaces.value.some(
-      (each) => each.memberId === memberId && (each.quotaSource === 'off' || (hasKnownQuota(each) && 2 * each.size <= each.quota)),
+      (each) =>
+        each.memberId === memberId &&
+        (each.quotaSource === 'off' || (hasKnownQuota(each) && 2 * each.size <= each.quota)),
     );
   return corrupt.value.length === 0 && Boolean(state?.list) && started.value.every(isHalfEmpty);
 });
@@ -115,7 +123,9 @@ const space = computed(() => {
   if (!hasKnownQuota(fullest) || isOfSilent) return t('members.alarm.inUse', { inUse });
   return t('members.alarm.inUseOf', { inUse, quota: formatBytes(fullest.quota) });
 });
-const gain = computed(() => t('storage.defragment.gain', { gain: formatBytes(gainOf(defragmentOrder(spaces.value))) }));
+const gain = computed(() =>
+  t('storage.defragment.gain', { gain: formatBytes(gainOf(defragmentOrder(spaces.value))) }),
+);
 
 const asksToDisarm = ref(false);
 // The question is about the cluster and the alarm that were shown.
@@ -124,7 +134,11 @@ watch([() => steps.subject, () => corrupt.value.length > 0], () => (asksToDisarm
 const canCompare = computed(
   () => !state?.isProxied && (votersOf(state)?.length ?? 0) > 1 && voters.value.length > 0,
 );
-const hashes = useHashComparison(() => [steps.subject, corrupt.value.length > 0, votersOf(state)?.map(({ memberId }) => memberId)]);
+const hashes = useHashComparison(() => [
+  steps.subject,
+  corrupt.value.length > 0,
+  votersOf(state)?.map(({ memberId }) => memberId),
+]);
 const verdict = computed(() => {
   const found = hashes.verdict.value;
   return found && inTurn([found.text, ...(found.kind === 'agree' ? [t('members.alarm.thenDisarm')] : [])]);
@@ -157,7 +171,13 @@ function disarm({ isConfirmed = false } = {}): void {
     <UiBanner v-if="corrupt.length > 0" tone="danger" :title="corruptWords.title" :text="corruptWords.text">
       <p v-if="verdict" class="mt-1.5 font-medium break-words">{{ verdict }}</p>
       <template #actions>
-        <UiButton v-if="canCompare" size="sm" variant="primary" :busy="hashes.isBusy.value" @click="hashes.compare">
+        <UiButton
+          v-if="canCompare"
+          size="sm"
+          variant="primary"
+          :busy="hashes.isBusy.value"
+          @click="hashes.compare"
+        >
           {{ t('members.hashes.compare') }}
         </UiButton>
         <UiButton size="sm" :busy="isDisarming" :refusal="refusal" @click="asksToDisarm = true">{{
@@ -187,12 +207,26 @@ function disarm({ isConfirmed = false } = {}): void {
         class="-mx-1 mt-0.5 flex max-h-[calc(var(--window-height)*0.3)] flex-col gap-1.5 overflow-y-auto p-1"
       >
         <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">
-          <UiButton size="sm" :busy="storage.runs('compact')" :refusal="refusal" @click="runCommand('storage.compact')">
+          <UiButton
+            size="sm"
+            :busy="latest.runs('compact')"
+            :refusal="refusal"
+            @click="runCommand('storage.compact')"
+          >
             {{ t('storage.compact.open') }}
           </UiButton>
         </AlarmStep>
-        <AlarmStep :text="t('members.alarm.defragmentStep')" :detail="gain" :is-taken="taken.has('defragment')">
-          <UiButton size="sm" :busy="storage.runs('defragment')" :refusal="refusal" @click="runCommand('storage.defragment')">
+        <AlarmStep
+          :text="t('members.alarm.defragmentStep')"
+          :detail="gain"
+          :is-taken="taken.has('defragment')"
+        >
+          <UiButton
+            size="sm"
+            :busy="latest.runs('defragment')"
+            :refusal="refusal"
+            @click="runCommand('storage.defragment')"
+          >
             {{ t('storage.defragment.open') }}
           </UiButton>
         </AlarmStep>

@@ -3,7 +3,7 @@ import { computed, reactive, watch } from 'vue';
 import { useConnection } from '../../../connection/current';
 import { alarmsOf } from '../../../members/alarms';
 import { useMembers } from '../../../members/members';
-import { useStorage } from '../../../members/storage';
+import { useMaintenanceJob } from '../../../jobs/maintenance-job';
 
 /**
  * The steps that were taken since NOSPACE was raised. They stay while another area is shown. They go when another cluster
@@ -32,13 +32,14 @@ export const useTakenSteps = defineStore('members.takenSteps', () => {
       .map(({ status }) => BigInt(status?.revision ?? 0))
       .reduce((max, each) => (each > max ? each : max), last?.of === subject.value ? last.revision : 0n),
   }));
-  const storage = useStorage();
+  const latest = useMaintenanceJob();
   watch([subject, hasEnded, () => reached.value.revision], () => {
     taken.clear();
-    storage.startedHere = null;
+    latest.startedHere = null;
   });
   watch(
-    () => (storage.job?.id === storage.startedHere && storage.job.status.state === 'done' ? storage.job.kind : null),
+    () =>
+      latest.job?.id === latest.startedHere && latest.job.status.state === 'done' ? latest.job.kind : null,
     (kind) => {
       // A defragmentation releases only what was compacted before it.
       if (kind === 'compact') taken.clear();
