@@ -37,6 +37,8 @@ const VERSION_MATTERS = [
     'logs',
     'raft/lost-leader',
     'recovery/recovery',
+    'snapshots/offline',
+    'storage/maintenance',
   ],
   ...['etcd/services', 'etcd/streams', 'etcd/alarms', 'etcd/dropped-flags', 'keys/listing'],
   ...['routed/ssh', 'routed/unix-socket'],

@@ -8,6 +8,7 @@ import { addKeyCommands } from './keys/definitions';
 import { addOpen } from './open/definition';
 import { addServe } from './serve/definition';
 import { addSnapshot } from './snapshot/definition';
+import { addStorageCommands } from './storage/definitions';
 import { texts } from './texts/index';
 
 const ABOUT_THE_PROGRAM = ['-h', '--help', '-V', '--version'];
@@ -29,6 +30,7 @@ export function runProgram(args: readonly string[]): Promise<number> {
   addKeyCommands(program);
   program.commandsGroup(texts.groups.upkeep);
   addSnapshot(program);
+  addStorageCommands(program);
   program.commandsGroup(texts.groups.failures);
   addDrill(program);
   addExplain(program);

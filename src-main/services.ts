@@ -27,6 +27,7 @@ import { Usages } from './usage/usages';
 import { Patterns } from './patterns/patterns';
 import type { SettingsStore } from './settings/settings';
 import { Sources } from './sources/sources';
+import { Storage } from './storage/storage';
 import { Recordings } from './timeline/recordings';
 import { Timelines } from './timeline/timelines';
 import { Toolchain } from './toolchain/toolchain';
@@ -66,6 +67,7 @@ export interface EngineServices extends ServicesOptions {
   readonly workloads: Workloads;
   readonly patterns: PerConnection<Patterns>;
   readonly metrics: Metrics;
+  readonly storage: Storage;
   /** Saves verified snapshots, and lists them. */
   readonly backups: Backups;
   readonly usage: Usages;
@@ -129,6 +131,7 @@ export async function openServices(
   const metrics = parts.add(new Metrics(connections, (id) => remotes.recordOf(id)?.metricsUrls));
   const backups = new Backups({ dataFolder, connections, clusters, remotes, jobs, commands, log });
   const usage = parts.add(new Usages({ connections, sources, jobs, log }));
+  const storage = parts.add(new Storage({ connections, clusters, metrics, usage, jobs, commands, log }));
   return {
     ...options,
     info: appInfo(options),
@@ -149,6 +152,7 @@ export async function openServices(
     ),
     recordings: parts.add(new Recordings(join(dataFolder, 'recordings'), timelines)),
     metrics,
+    storage,
     backups,
     usage,
     commands,

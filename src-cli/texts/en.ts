@@ -3,6 +3,7 @@ import { drill } from './en-drill';
 import { guards } from './en-guards';
 import { open, serve } from './en-hosts';
 import { snapshot } from './en-snapshot';
+import { storage } from './en-storage';
 import { keys } from './en-keys';
 
 /** The command's texts in English: each other language has the same names. */
@@ -14,6 +15,7 @@ export const en = {
   open,
   serve,
   snapshot,
+  storage,
 
   groups: {
     app: 'The app:',
