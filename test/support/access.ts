@@ -11,8 +11,10 @@ import { messagePort } from '../contract/transports';
 import { launcher } from './launcher';
 import { until } from './until';
 
-/** An engine for one test, with a connection whose users and roles it follows. */
-export async function openAccess(spec: Pick<ConnectionSpec, 'endpoints'> & Partial<ConnectionSpec>) {
+type Spec = Pick<ConnectionSpec, 'endpoints'> & Partial<ConnectionSpec>;
+
+/** An engine for one test, with a connection. `signal` aborts when the test ends. */
+export async function openConnection(spec: Spec) {
   const dataFolder = await mkdtemp(join(tmpdir(), 'quorate-access-'));
   const host = {
     kind: 'serve',
@@ -35,6 +37,15 @@ export async function openAccess(spec: Pick<ConnectionSpec, 'endpoints'> & Parti
     await engine.dispose();
     await rm(dataFolder, { recursive: true });
   });
+  const opening = await client.connections.open({ spec: { tls: null, user: null, ...spec } }, { signal });
+  const opened = await opening.next();
+  assert(!opened.done);
+  return { client, connection: opened.value, signal };
+}
+
+/** An engine for one test, with a connection whose users and roles it follows. */
+export async function openAccess(spec: Spec) {
+  const { client, connection, signal } = await openConnection(spec);
 
   /** The first value of a live procedure. */
   async function first<T>(open: (options: { signal: AbortSignal }) => Promise<AsyncIterator<T, unknown>>) {
@@ -43,10 +54,6 @@ export async function openAccess(spec: Pick<ConnectionSpec, 'endpoints'> & Parti
     assert(!value.done);
     return value.value;
   }
-  const opening = await client.connections.open({ spec: { tls: null, user: null, ...spec } }, { signal });
-  const opened = await opening.next();
-  assert(!opened.done);
-  const connection = opened.value;
   const now = (): Promise<AccessState> => first((options) => client.access.watch({ connection }, options));
 
   return {

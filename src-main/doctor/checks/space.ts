@@ -1,0 +1,94 @@
+import { toText } from '@shared/bytes';
+import type { Evidence } from '@shared/contract/doctor';
+import type { MemberSpace } from '@shared/contract/storage';
+import { LIMITS } from '@shared/etcd/limits';
+import { truncated } from '../../base/bytes/truncate';
+import type { Facts } from '../facts/facts';
+import { answered, type Check, levelAt, seen, started, untold } from './check';
+
+/** The gain from which etcd's mixin advises a defragmentation, if it is also over half of the file. Bytes. */
+const WORTH_FREEING = 100 * 2 ** 20;
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
+/** As in etcd's mixin. */
+const FULL_SOON_MS = 4 * HOUR_MS;
+/** A cluster with fewer revisions has had no reason to compact. */
+const MANY_REVISIONS = 10_000;
+/** How many of the largest and of the busiest prefixes are named. */
+const PREFIXES = 3;
+
+function eachSpace(
+  facts: Facts,
+  judge: (space: MemberSpace, member: string) => Evidence | readonly Evidence[],
+) {
+  return answered(facts.storage, ({ members }) =>
+    started(facts).flatMap((member) => {
+      const space = members.find(({ memberId }) => memberId === member.status?.memberId);
+      return space ? judge(space, member.name) : untold(member);
+    }),
+  );
+}
+
+export const quota: Check = (facts) =>
+  eachSpace(facts, ({ size: bytes, quota: totalBytes, quotaSource }, member) => {
+    if (quotaSource === 'off') return seen('ok', 'noQuota', { member, bytes });
+    if (totalBytes === null) return seen('unknown', 'quotaUnknown', { member, bytes });
+    const share = bytes / totalBytes;
+    const level = levelAt(share, LIMITS.quota.warning, LIMITS.quota.critical);
+    const figures = { member, bytes, totalBytes, share };
+    // The real quota may be smaller than etcd's default.
+    if (quotaSource === 'assumed')
+      return seen(level === 'ok' ? 'unknown' : 'warning', 'assumedQuota', figures);
+    return seen(level, 'quota', figures);
+  });
+
+export const freeSpace: Check = (facts) =>
+  eachSpace(facts, ({ size, inUse, quota: limit }, member) => {
+    const bytes = Math.max(0, size - inUse);
+    const isTight = limit !== null && size / limit >= LIMITS.quota.warning;
+    const isWorthIt = bytes > size / 2 && (bytes > WORTH_FREEING || isTight);
+    return seen(isWorthIt ? 'warning' : 'ok', 'free', { member, bytes, totalBytes: size });
+  });
+
+export const growth: Check = (facts) => {
+  const spaces = facts.storage && 'value' in facts.storage ? facts.storage.value.members : [];
+  if (spaces.length > 0 && spaces.every((space) => space.growth === null)) return 'tooShort';
+  return eachSpace(facts, ({ growth: trend }, member) => {
+    if (!trend) return [];
+    const { fullInMs: ms, overMs: spanMs } = trend;
+    const figures = { member, spanMs, bytes: Math.max(0, Math.round(trend.bytesPerHour)) };
+    if (ms === null) return seen('ok', 'notGrowing', figures);
+    if (ms >= 2 * DAY_MS) return seen('ok', 'fullInDays', { ...figures, count: Math.floor(ms / DAY_MS) });
+    return seen(ms < FULL_SOON_MS ? 'warning' : 'ok', 'fullIn', { ...figures, ms });
+  });
+};
+
+export const compaction: Check = ({ revisions }) =>
+  answered(revisions, ({ oldest, newest }) => {
+    const count = Number(newest - oldest) + 1;
+    return [
+      oldest > 1n
+        ? seen('ok', 'compacted', { count })
+        : seen(levelAt(count, MANY_REVISIONS), 'neverCompacted', { count }),
+    ];
+  });
+
+/** A prefix is a warning when it takes half of the quota by itself. */
+export const prefixes: Check = ({ usage, storage }) => {
+  if (!usage) return 'noScan';
+  const quotas =
+    storage && 'value' in storage ? storage.value.members.flatMap((space) => space.quota ?? []) : [];
+  const half = Math.min(...quotas) / 2;
+  const [date, nameOf] = [usage.at, (path: Uint8Array) => truncated(toText(path))];
+  const found = [
+    ...usage.largest.slice(0, PREFIXES).map(({ path, keys: count, liveBytes, historyBytes }) => {
+      const totalBytes = liveBytes + historyBytes;
+      const figures = { name: nameOf(path), count, bytes: historyBytes, totalBytes, date };
+      return seen(levelAt(totalBytes, half), 'largest', figures);
+    }),
+    ...usage.busiest
+      .slice(0, PREFIXES)
+      .map(({ path, writes: count }) => seen('ok', 'busiest', { name: nameOf(path), count })),
+  ];
+  return found.length > 0 ? found : [seen('ok', 'noKeys', { date })];
+};

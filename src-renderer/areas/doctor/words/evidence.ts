@@ -1,0 +1,38 @@
+import type { Evidence } from '@shared/contract/doctor';
+import { failureText } from '../../../i18n/failure-text';
+import { formatList } from '../../../i18n/list';
+import { t } from '../../../i18n/text';
+import { metricsProblemText } from '../../../members/metrics-problem';
+import {
+  formatBytes,
+  formatDate,
+  formatDateTime,
+  formatMs,
+  formatNumber,
+  formatQuota,
+  formatUsed,
+} from '../../../words/format';
+
+/** One observation as a sentence. */
+export function evidenceText(evidence: Evidence): string {
+  const { kind, member, name, names = [], count, total = 0, bytes = 0, totalBytes = 0, share = 0 } = evidence;
+  const { ms = 0, otherMs = 0, spanMs = 0, date, failure, problem } = evidence;
+  const named = {
+    member,
+    name,
+    names: formatList(names),
+    total: formatNumber(total),
+    size: formatBytes(bytes),
+    totalSize: formatBytes(totalBytes),
+    used: formatUsed(bytes, totalBytes),
+    quota: formatQuota(totalBytes),
+    share: t('doctor.percent', {}, Math.floor(share * 100)),
+    time: formatMs(ms),
+    otherTime: formatMs(otherMs),
+    span: formatMs(spanMs),
+    ...(date !== undefined && { date: formatDate(date), when: formatDateTime(date) }),
+    ...(failure && { failure: failureText(failure).what }),
+    ...(problem && { problem: metricsProblemText(problem) }),
+  };
+  return t(`doctor.evidence.${kind}`, named, count);
+}
