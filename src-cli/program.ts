@@ -9,6 +9,7 @@ import { addOpen } from './open/definition';
 import { addServe } from './serve/definition';
 import { addSnapshot } from './snapshot/definition';
 import { addStorageCommands } from './storage/definitions';
+import { addDoctor } from './doctor/definition';
 import { texts } from './texts/index';
 
 const ABOUT_THE_PROGRAM = ['-h', '--help', '-V', '--version'];
@@ -29,6 +30,7 @@ export function runProgram(args: readonly string[]): Promise<number> {
   addClusterCommands(program);
   addKeyCommands(program);
   program.commandsGroup(texts.groups.upkeep);
+  addDoctor(program);
   addSnapshot(program);
   addStorageCommands(program);
   program.commandsGroup(texts.groups.failures);

@@ -4,6 +4,7 @@ import { guards } from './en-guards';
 import { open, serve } from './en-hosts';
 import { snapshot } from './en-snapshot';
 import { storage } from './en-storage';
+import { doctor } from './en-doctor';
 import { keys } from './en-keys';
 
 /** The command's texts in English: each other language has the same names. */
@@ -14,6 +15,7 @@ export const en = {
   keys,
   open,
   serve,
+  doctor,
   snapshot,
   storage,
 
