@@ -128,3 +128,21 @@ it('on a terminal, a write shows its keys and asks', { tags: ['long'] }, async (
     expect([await ended, await stored('/asked/')]).toEqual([code, keys]);
   }
 });
+
+it('export, diff and copy read a snapshot file, and import says how', async () => {
+  const { quorate } = await user();
+  const file = join(cluster.data, 'night.db');
+  await put({ '/night/a': '1', '/night/b': '2' });
+  await cluster.etcdctl(['snapshot', 'save', file]);
+  await put({ '/night/a': 'broken' });
+  const exported = await quorate('export', `${file}:/night/`, '--format', 'json', '--secrets', 'include');
+  expect(exported.stdout).toContain('"1"');
+  expect(await quorate('diff', `${file}:/night/`, '/night/', '--keys-only')).toMatchObject({
+    code: 1,
+    stdout: '~ /night/a\n',
+  });
+  expect((await quorate('import', file)).stderr).toContain('is a snapshot');
+  expect((await quorate('copy', '/night/', `${file}:/night/`, '--yes')).stderr).toContain('cannot be written');
+  expect(await quorate('copy', `${file}:/night/`, '/night/', '--yes')).toMatchObject({ code: 0 });
+  expect(await stored('/night/')).toBe('/night/a 1 /night/b 2');
+});
