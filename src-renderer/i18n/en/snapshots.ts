@@ -7,7 +7,7 @@ export default {
   needsClusterText:
     '{name} holds keys and their history. To use “{area}” with its data, clone it to a local cluster.',
   showKeys: 'Show keys',
-  close: 'Close',
+  close: 'Close snapshot',
   closeCommand: 'Close this snapshot',
   closed: '{name} was closed',
   open: {
