@@ -17,7 +17,7 @@ export interface LocalConnections {
   shell(cluster: string, member: string | null): Promise<ConnectionShell>;
 }
 
-type Remotes = Pick<RemoteConnections, 'has' | 'isSnapshot' | 'client' | 'members' | 'spec' | 'shell'>;
+type Remotes = Pick<RemoteConnections, 'has' | 'isSnapshot' | 'state' | 'client' | 'members' | 'spec' | 'shell'>;
 
 /** Everything that a window can connect to, local or remote. NOT_FOUND when a connection does not exist. */
 export class Connections {
@@ -44,6 +44,12 @@ export class Connections {
   /** Whether it is a snapshot file, which has keys and their history, but no running members. */
   isSnapshot(ref: ConnectionRef): boolean {
     return ref.kind === 'remote' && this.#remote.isSnapshot(ref.id);
+  }
+
+  /** The connection that a snapshot is a backup of; null when that is not known, and for any other connection. */
+  backupOf(ref: ConnectionRef): ConnectionRef | null {
+    if (ref.kind === 'local') return null;
+    return this.#remote.state.value.snapshots.find(({ id }) => id === ref.id)?.origin ?? null;
   }
 
   /**

@@ -58,6 +58,7 @@ it('one key comes back from a backup into a connection with a namespace', async 
   await etcdctl('put /shop/port 81');
   await keys.untilRows(['mode', 'port']);
   await keys.show('mode');
+  await page.getByText('2 keys as of revision 4').waitFor();
   await page.getByRole('banner').getByText('Snapshot, read-only').waitFor();
   expect(await page.getByRole('button', { name: /Unlock/ }).count()).toBe(0);
   expect(await unnamedControlsIn(page)).toEqual([]);
@@ -77,6 +78,8 @@ it('a dropped snapshot shows whole keys, restores one into the namespace, and is
   const file = join(cluster.data, 'night.db');
   await etcdctl('put /shop/mode calm');
   await cluster.etcdctl(['snapshot', 'save', file]);
+  // Its name begins with that of the key, but it is not part of it.
+  await etcdctl('put /shop/mode2 later');
   const before = await stored();
   await etcdctl('put /shop/mode broken');
   await page.keyboard.press('Control+k');

@@ -1,6 +1,7 @@
 import { CopyPlus, X } from '@lucide/vue';
 import { type Actions, useActions } from '../../actions/use-actions';
-import type { Connection } from '../../connection/current';
+import { isSameConnection } from '../../connection/choice';
+import { type Connection, useConnection } from '../../connection/current';
 import { rolesRefusal } from '../../connection/refusal';
 import { askToClone } from '../../connection/snapshots';
 import { t } from '../../i18n/text';
@@ -9,6 +10,7 @@ import { announceFailure } from '../../words/announce';
 
 /** Cloning a remote cluster or a snapshot, and closing a snapshot. */
 export function useSnapshotActions(): Actions<Connection> {
+  const all = useConnection();
   return useActions('snapshots', [
     {
       id: 'clone',
@@ -29,6 +31,7 @@ export function useSnapshotActions(): Actions<Connection> {
       icon: X,
       applies: ({ kind }) => kind === 'snapshot',
       run: ({ ref }) => {
+        if (all.lastCluster && isSameConnection(ref, all.ref)) all.select(all.lastCluster);
         if (ref.kind === 'remote') engine.snapshots.close({ id: ref.id }).catch(announceFailure);
       },
     },

@@ -23,7 +23,7 @@ export default {
   facts: {
     label: 'About this snapshot',
     file: 'File',
-    uploaded: 'An upload, which is deleted when you close it',
+    uploaded: 'Uploaded. Quorate keeps its copy until you close the snapshot',
     modified: 'Last written',
     origin: 'Backup of',
     namespace: 'Namespace',

@@ -3,6 +3,7 @@ import { KeyRound, SearchX } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { TreeRow } from '@shared/contract/keys';
 import { computed, onScopeDispose, useTemplateRef, watch } from 'vue';
+import { useConnection } from '../../../connection/current';
 import { useReadDelay } from '../../../members/lost-quorum';
 import { useMembers } from '../../../members/members';
 import { useLastingFailure } from '../../../members/lasting-failure';
@@ -42,6 +43,7 @@ const emit = defineEmits<{
   create: [];
 }>();
 const tree = useTree();
+const all = useConnection();
 const { ofAll } = useKeyActions();
 const {
   state: status,
@@ -251,7 +253,7 @@ defineExpose({
       :stale="stale"
       :stopped="stopped !== null || isSilent"
       :held="readDelay !== null"
-      :past="connection.at !== undefined"
+      :past="connection.at !== undefined || all.snapshot !== null"
     />
     <footer v-else class="shrink-0 border-t border-line px-3 py-1 text-xs text-ink-faint" role="status">
       {{ t('keys.status.loading') }}

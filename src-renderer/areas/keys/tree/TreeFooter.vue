@@ -17,7 +17,7 @@ const { status, stale, stopped, held, past } = defineProps<{
   stopped: boolean;
   /** Whether keys wait for a quorum, or for any member to answer. */
   held: boolean;
-  /** Whether the tree shows an earlier revision, which is never live. */
+  /** Whether the tree shows an earlier revision or a snapshot, which is never live. */
   past?: boolean;
 }>();
 
