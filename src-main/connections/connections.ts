@@ -17,7 +17,10 @@ export interface LocalConnections {
   shell(cluster: string, member: string | null): Promise<ConnectionShell>;
 }
 
-type Remotes = Pick<RemoteConnections, 'has' | 'isSnapshot' | 'state' | 'client' | 'members' | 'spec' | 'shell'>;
+type Remotes = Pick<
+  RemoteConnections,
+  'has' | 'isSnapshot' | 'state' | 'client' | 'members' | 'spec' | 'shell'
+>;
 
 /** Everything that a window can connect to, local or remote. NOT_FOUND when a connection does not exist. */
 export class Connections {

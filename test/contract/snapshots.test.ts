@@ -26,7 +26,10 @@ beforeAll(moveFirstPort);
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
-async function first<T>(stream: Promise<AsyncIterable<T>>, fits: (state: T) => boolean = () => true): Promise<T> {
+async function first<T>(
+  stream: Promise<AsyncIterable<T>>,
+  fits: (state: T) => boolean = () => true,
+): Promise<T> {
   for await (const state of await stream) if (fits(state)) return state;
   throw new Error('The stream has ended');
 }
@@ -35,7 +38,15 @@ async function first<T>(stream: Promise<AsyncIterable<T>>, fits: (state: T) => b
 async function startWith(path: string) {
   const dataFolder = await mkdtemp(join(tmpdir(), 'quorate-snapshots-'));
   onTestFinished(() => rm(dataFolder, { recursive: true }));
-  const host = { kind: 'serve', version: '1', openFolder: null, pickFile: null, launcher, terminal: false, secrets: null } as const;
+  const host = {
+    kind: 'serve',
+    version: '1',
+    openFolder: null,
+    pickFile: null,
+    launcher,
+    terminal: false,
+    secrets: null,
+  } as const;
   const settings = new SettingsStore(dataFolder, silentLog);
   const engine = await forTest(startEngine({ dataFolder, settings, host, log: silentLog, path }));
   const { client } = await (await forTest(messagePort(engine.router))).connect();
@@ -60,13 +71,22 @@ async function startWith(path: string) {
     open: async (request: Parameters<typeof client.snapshots.open>[0]) =>
       ({ kind: 'remote', id: String((await resultOf(client.snapshots.open(request)))['id']) }) as const,
     clone: async (request: Parameters<typeof client.snapshots.clone>[0]) =>
-      ({ kind: 'local', cluster: String((await resultOf(client.snapshots.clone(request)))['cluster']) }) as const,
+      ({
+        kind: 'local',
+        cluster: String((await resultOf(client.snapshots.clone(request)))['cluster']),
+      }) as const,
     async valueOf(connection: ConnectionRef, key: string) {
       const { current } = await client.keys.get({ connection, key: bytes(key), revision: null });
       return current && `${Buffer.from(current.value).toString()} at ${current.modRevision}`;
     },
     put: (connection: ConnectionRef, key: string) =>
-      client.keys.put({ connection, key: bytes(key), value: bytes('new'), lease: { kind: 'keep' }, guard: { kind: 'absent' } }),
+      client.keys.put({
+        connection,
+        key: bytes(key),
+        value: bytes('new'),
+        lease: { kind: 'keep' },
+        guard: { kind: 'absent' },
+      }),
     /** The local clusters, and the files in their folder and among the temporary ones. */
     leftovers: async () => [
       ...(await first(client.local.watch({}))).clusters,
@@ -106,7 +126,10 @@ it('a snapshot is a connection until it is closed, and no unlock makes it writab
   expect(await engine.put(snapshot, 'more').catch(failureOf)).toMatchObject({ code: 'READ_ONLY' });
 
   const upload = { name: 'mine.db', modifiedAt: '2026-01-02T03:04:05.000Z' };
-  const uploaded = await engine.open({ ...(await client.sources.upload({ path: null, bytes: await readFile(path) })), upload });
+  const uploaded = await engine.open({
+    ...(await client.sources.upload({ path: null, bytes: await readFile(path) })),
+    upload,
+  });
   const junk = await client.sources.upload({ path: null, bytes: bytes('no snapshot') });
   expect(await engine.endOf(client.snapshots.open({ ...junk, upload }))).toMatchObject({
     trouble: { failure: { code: 'SNAPSHOT_UNUSABLE', data: { path: 'mine.db' } } },
@@ -125,11 +148,24 @@ describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
     const credentials = { security: plainSecurity, tokens: new UserTokens('root', 'secret') };
     const direct = kept(new EtcdClient({ endpoints, credentials, log: silentLog }));
     for (const alarm of [AlarmType.NOSPACE, AlarmType.CORRUPT])
-      await direct.call(Maintenance.method.alarm, { action: AlarmRequest_AlarmAction.ACTIVATE, memberID: 1n, alarm });
-    const draft = draftOf(endpoints, { access: 'read-only', namespace: 'mo', user: 'root', password: 'secret' });
+      await direct.call(Maintenance.method.alarm, {
+        action: AlarmRequest_AlarmAction.ACTIVATE,
+        memberID: 1n,
+        alarm,
+      });
+    const draft = draftOf(endpoints, {
+      access: 'read-only',
+      namespace: 'mo',
+      user: 'root',
+      password: 'secret',
+    });
     const { id } = await engine.client.connections.save({ id: null, draft });
 
-    const clone = await engine.clone({ name: 'copy', size: 1, source: { connection: { kind: 'remote', id } } });
+    const clone = await engine.clone({
+      name: 'copy',
+      size: 1,
+      source: { connection: { kind: 'remote', id } },
+    });
     expect(await engine.valueOf(clone, 'mode')).toBe('calm at 3');
     expect(await engine.valueOf({ ...clone, at: '2' }, 'mode')).toBe('old at 2');
     await engine.put(clone, 'more');
@@ -164,7 +200,11 @@ describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
 
 it('a clone that fails or is cancelled leaves nothing', { tags: ['long'] }, async () => {
   const { folder } = firstEtcd();
-  const [engine, without, original] = await Promise.all([startWith(folder), startWith(''), startOriginal(folder)]);
+  const [engine, without, original] = await Promise.all([
+    startWith(folder),
+    startWith(''),
+    startOriginal(folder),
+  ]);
   const { client } = engine;
   const path = await saved(original);
   const request = { name: 'copy', size: 3, source: { path } };

@@ -32,7 +32,10 @@ beforeAll(async () => {
     secrets: {},
   };
   await mkdir(home.data, { recursive: true });
-  await writeFile(join(home.data, 'connections.json'), JSON.stringify({ version: 3, connections: [production] }));
+  await writeFile(
+    join(home.data, 'connections.json'),
+    JSON.stringify({ version: 3, connections: [production] }),
+  );
   ({ page } = await launch(home));
 });
 afterAll(async () => {
@@ -48,7 +51,10 @@ async function restoreOpenKey(): Promise<void> {
   await click('Restore this key to a cluster…');
   await click('Review');
   await click('Restore 1 key in production');
-  await page.getByText(/^Restored 1 key/).first().waitFor();
+  await page
+    .getByText(/^Restored 1 key/)
+    .first()
+    .waitFor();
 }
 
 it('one key comes back from a backup into a connection with a namespace', async () => {
@@ -70,56 +76,60 @@ it('one key comes back from a backup into a connection with a namespace', async 
   await openArea(page, 'Cluster');
   await page.getByRole('region', { name: 'About this snapshot' }).getByText('SHA-256 verified').waitFor();
   await click('Close snapshot');
-  await page.getByRole('button', { name: /^Connection.* production/ }).waitFor();
+  await page.getByRole('button', { name: 'Connection production', exact: true }).waitFor();
 });
 
-it('a dropped snapshot shows whole keys, restores one into the namespace, and is cloned', { tags: ['long'] }, async () => {
-  const keys = new KeysView(page);
-  const file = join(cluster.data, 'night.db');
-  await etcdctl('put /shop/mode calm');
-  await cluster.etcdctl(['snapshot', 'save', file]);
-  // Its name begins with that of the key, but it is not part of it.
-  await etcdctl('put /shop/mode2 later');
-  const before = await stored();
-  await etcdctl('put /shop/mode broken');
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('open a snapshot');
-  await page.keyboard.press('Enter');
-  await page.getByRole('textbox', { name: 'Snapshot file' }).fill(join(home.data, 'connections.json'));
-  await page.keyboard.press('Enter');
-  await page.getByText(/is not a snapshot of etcd/).waitFor();
-  await click('Cancel');
+it(
+  'a dropped snapshot shows whole keys, restores one into the namespace, and is cloned',
+  { tags: ['long'] },
+  async () => {
+    const keys = new KeysView(page);
+    const file = join(cluster.data, 'night.db');
+    await etcdctl('put /shop/mode calm');
+    await cluster.etcdctl(['snapshot', 'save', file]);
+    // Its name begins with that of the key, but it is not part of it.
+    await etcdctl('put /shop/mode2 later');
+    const before = await stored();
+    await etcdctl('put /shop/mode broken');
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('open a snapshot');
+    await page.keyboard.press('Enter');
+    await page.getByRole('textbox', { name: 'Snapshot file' }).fill(join(home.data, 'connections.json'));
+    await page.keyboard.press('Enter');
+    await page.getByText(/is not a snapshot of etcd/).waitFor();
+    await click('Cancel');
 
-  const dataTransfer = await page.evaluateHandle(
-    (content) => {
-      const dropped = new DataTransfer();
-      dropped.items.add(new File([new Uint8Array(content)], 'night.db'));
-      return dropped;
-    },
-    [...(await readFile(file))],
-  );
-  await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
-  await page.getByRole('region', { name: 'Snapshot', exact: true }).waitFor();
-  await keys.expandAll();
-  await keys.show('/other/mode');
-  await click('Restore this key to a cluster…');
-  await page.getByText('This is outside the namespace /shop/ of that connection.').waitFor();
-  await click('Cancel');
-  await keys.show('/shop/mode');
-  await click('Compare with a cluster…');
-  await click('Compare');
-  await page.getByRole('button', { name: 'Apply 1 to production' }).waitFor();
-  await click('Cancel');
-  await restoreOpenKey();
-  await until('the key is back', async () => (await stored()) === before);
+    const dataTransfer = await page.evaluateHandle(
+      (content) => {
+        const dropped = new DataTransfer();
+        dropped.items.add(new File([new Uint8Array(content)], 'night.db'));
+        return dropped;
+      },
+      [...(await readFile(file))],
+    );
+    await page.getByRole('main').dispatchEvent('drop', { dataTransfer });
+    await page.getByRole('region', { name: 'Snapshot', exact: true }).waitFor();
+    await keys.expandAll();
+    await keys.show('/other/mode');
+    await click('Restore this key to a cluster…');
+    await page.getByText('This is outside the namespace /shop/ of that connection.').waitFor();
+    await click('Cancel');
+    await keys.show('/shop/mode');
+    await click('Compare with a cluster…');
+    await click('Compare');
+    await page.getByRole('button', { name: 'Apply 1 to production' }).waitFor();
+    await click('Cancel');
+    await restoreOpenKey();
+    await until('the key is back', async () => (await stored()) === before);
 
-  await openArea(page, 'Cluster');
-  await click('Clone to local…');
-  await click('Clone');
-  await page.getByRole('button', { name: /^Connection.* night-clone/ }).click();
-  await page.keyboard.press('Escape');
-  await keys.open();
-  await keys.expandAll();
-  await keys.show('/other/mode');
-  expect(await keys.value.innerText()).toBe('far');
-});
+    await openArea(page, 'Cluster');
+    await click('Clone to local…');
+    await click('Clone');
+    await page.getByRole('button', { name: 'Connection night-clone', exact: true }).click();
+    await page.keyboard.press('Escape');
+    await keys.open();
+    await keys.expandAll();
+    await keys.show('/other/mode');
+    expect(await keys.value.innerText()).toBe('far');
+  },
+);

@@ -3,7 +3,13 @@ import { etcdForClone } from './clone-etcd';
 
 /** Each etcd's path is its version, and the last one is preferred. */
 function installed(...versions: string[]) {
-  const rest = { source: 'app' as const, etcdctl: 'etcdctl', etcdutl: 'etcdutl', problem: null, clusters: [] };
+  const rest = {
+    source: 'app' as const,
+    etcdctl: 'etcdctl',
+    etcdutl: 'etcdutl',
+    problem: null,
+    clusters: [],
+  };
   const installs = versions.map((version) => ({ ...rest, path: version, version }));
   return { installs, preferred: versions.at(-1) ?? null };
 }

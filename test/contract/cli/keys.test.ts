@@ -142,7 +142,9 @@ it('export, diff and copy read a snapshot file, and import says how', async () =
     stdout: '~ /night/a\n',
   });
   expect((await quorate('import', file)).stderr).toContain('is a snapshot');
-  expect((await quorate('copy', '/night/', `${file}:/night/`, '--yes')).stderr).toContain('cannot be written');
+  expect((await quorate('copy', '/night/', `${file}:/night/`, '--yes')).stderr).toContain(
+    'cannot be written',
+  );
   expect(await quorate('copy', `${file}:/night/`, '/night/', '--yes')).toMatchObject({ code: 0 });
   expect(await stored('/night/')).toBe('/night/a 1 /night/b 2');
 });
