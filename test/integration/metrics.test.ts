@@ -46,7 +46,7 @@ const outcomes = (members: readonly MemberMetrics[]) =>
 it.each(scenarioEtcds())(
   'reads every figure of etcd $version, and none across a restart',
   async ({ folder }) => {
-    const cluster = kept(await startCluster({ folder, size: 1 }));
+    const cluster = kept(await startCluster({ folder, size: 1, flags: ['--unsafe-no-fsync=false'] }));
     const scrape = await scraping(draftOf(cluster.endpoints));
     const latest = async () => (await scrape())[0]?.latest;
     await cluster.etcdctl(['put', 'a', '1']);
