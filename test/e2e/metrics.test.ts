@@ -37,8 +37,8 @@ it('the Metrics tab tells a local cluster’s figures, verdicts, faults and elec
   await view.act('Kill', leader);
   await page.getByRole('tab', { name: 'Metrics' }).click();
   await page.getByText(`${leader}: The node does not run.`).waitFor();
-  await region('Memory').getByRole('listitem').filter({ hasText: leader }).getByText('none').waitFor();
-  await region('Elections and faults').getByText(`${leader} was killed`).waitFor();
+  await region('Memory').getByRole('listitem').filter({ hasText: leader }).getByText('no samples').waitFor();
+  await region('Elections and faults').getByText(`${leader} is killed`).waitFor();
   await region('Elections and faults')
     .getByText(new RegExp(`^(?!${leader})n\\d won an election`))
     .first()
@@ -71,7 +71,7 @@ it(
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Advanced').click();
     await dialog.getByLabel('Metrics addresses').fill(`127.0.0.1:${metrics}/metrics`);
-    await dialog.getByRole('button', { name: /^Save/ }).click();
+    await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     await region('Peer round trip').getByText('A single member has no peers.').waitFor();
     expect(await notice.count()).toBe(0);
   },

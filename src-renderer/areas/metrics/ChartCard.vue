@@ -18,6 +18,7 @@ const { name, verdict, state, members, spanMs } = defineProps<{
   spanMs: number;
 }>();
 
+const MIN_SPAN_MS = 60_000;
 const TONES = {
   ok: { icon: CircleCheck, ink: 'text-ok' },
   warn: { icon: TriangleAlert, ink: 'text-warn' },
@@ -44,7 +45,9 @@ const lines = computed(() =>
 );
 const scene = computed(() => {
   const to = Math.max(state.times.at(-1) ?? 0, state.marks.at(-1)?.at ?? 0);
-  return { from: to - spanMs, to, limits: limitLinesOf(name, state.members), marks: state.marks };
+  // A short history fills the chart.
+  const from = Math.max(to - spanMs, Math.min(state.times[0] ?? to, to - MIN_SPAN_MS));
+  return { from, to, limits: limitLinesOf(name, state.members), marks: state.marks };
 });
 
 const pointed = ref<number | null>(null);

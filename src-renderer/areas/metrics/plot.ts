@@ -27,7 +27,7 @@ interface Setup {
   readonly pointed: (index: number | null) => void;
 }
 
-/** The lowest bound of etcd's histograms. Seconds. */
+/** The bottom of a logarithmic axis. Seconds. */
 const LOG_FROM = 0.0001;
 
 /** The options of a plot, in the colours that the theme has now. */
@@ -54,7 +54,7 @@ export function plotOptions({
   return {
     ms: 1,
     legend: { show: false },
-    padding: [8 * scale, 4 * scale, 0, 0],
+    padding: [8 * scale, 16 * scale, 0, 0],
     cursor: { y: false, drag: { x: false, y: false }, points: { show: false }, sync: { key: 'metrics' } },
     scales: {
       x: { range: () => [scene().from, scene().to] },
@@ -67,9 +67,9 @@ export function plotOptions({
       {
         ...axis,
         size: 22 * scale,
-        space: 56 * scale,
-        incrs: [1, 2, 5, 10, 15, 30].map((each) => each * 60_000),
-        values: (_, times) => times.map(minuteOf),
+        space: 64 * scale,
+        incrs: [0.25, 0.5, 1, 2, 5, 10, 15, 30].map((each) => each * 60_000),
+        values: (_, times) => clockTexts(times),
       },
       {
         ...axis,
@@ -131,8 +131,9 @@ function drawScene(plot: uPlot, { from, limits, marks }: Scene, px: number): voi
     if (y < top) continue;
     line(isCritical ? danger : warn, 5, [left, y, left + width, y]);
     // A critical limit lies close above another.
-    ctx.textBaseline = isCritical ? 'bottom' : 'top';
-    ctx.fillText(label, left + 4 * px, y + (isCritical ? -1 : 3) * px);
+    const isOver = isCritical || y > top + height - 14 * px;
+    ctx.textBaseline = isOver ? 'bottom' : 'top';
+    ctx.fillText(label, left + 4 * px, y + (isOver ? -1 : 3) * px);
   }
   ctx.restore();
 }
@@ -150,8 +151,10 @@ function powersOfTen(max: number): number[] {
   return [0.001, 0.01, 0.1, 1, 10].filter((value) => value <= max);
 }
 
-function minuteOf(time: number): string {
-  return formatClock(new Date(time).toISOString()).slice(0, 5);
+/** With seconds only where a tick needs them. */
+function clockTexts(times: readonly number[]): string[] {
+  const texts = times.map((time) => formatClock(new Date(time).toISOString()));
+  return texts.every((text) => text.endsWith(':00')) ? texts.map((text) => text.slice(0, -3)) : texts;
 }
 
 /** A canvas does not know CSS variables. */

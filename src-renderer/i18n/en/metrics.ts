@@ -7,7 +7,7 @@ export default {
   pace: 'Read every {every}. Verdicts cover the last {span} at most.',
   latest: 'Latest figures',
   figuresAt: 'Figures at {time}',
-  noFigure: 'none',
+  noFigure: 'no samples',
   perSecond: '{count}/s',
   percent: '{count}%',
   above: 'over {value}',
@@ -82,7 +82,7 @@ export default {
     some: 'No metrics from {members}',
     line: '{members}: {why}',
     remote:
-      'If etcd runs with --listen-metrics-urls, add each member’s address under Advanced in the connection. kubeadm, k3s and RKE2 use http://127.0.0.1:2381 on each node, which an SSH route reaches.',
+      'Check that each member runs and has an endpoint in the connection. If etcd serves its metrics elsewhere (--listen-metrics-urls), add those addresses under Advanced. kubeadm, k3s and RKE2 use http://127.0.0.1:2381 on each node, which an SSH route reaches.',
     local: 'The charts go on when the nodes run and answer.',
     edit: 'Edit connection…',
   },
