@@ -85,7 +85,7 @@ it(
     await etcdctl('put', 'colour', 'blue');
     await chooseForBackup('Restore…');
     await dialog()
-      .getByRole('button', { name: /restore/i })
+      .getByRole('button', { name: 'Replace all keys' })
       .click();
     await dialog().waitFor({ state: 'detached' });
     expect(await etcdctl('get', 'colour')).toContain('red');
