@@ -84,9 +84,7 @@ it(
     await backUp();
     await etcdctl('put', 'colour', 'blue');
     await chooseForBackup('Restore…');
-    await dialog()
-      .getByRole('button', { name: 'Replace all keys' })
-      .click();
+    await dialog().getByRole('button', { name: 'Replace all keys' }).click();
     await dialog().waitFor({ state: 'detached' });
     expect(await etcdctl('get', 'colour')).toContain('red');
 

@@ -11,7 +11,7 @@ export default {
   },
   dialog: {
     title: 'Back up {name}',
-    text: 'Saves a snapshot of an up-to-date member, and verifies its SHA-256. Nothing is written to the cluster.',
+    text: 'Saves a snapshot of an up-to-date member, and verifies it. Nothing is written to the cluster.',
     holds: 'The file holds all keys with their history, leases, users and secrets. It is not encrypted.',
     namespace: 'A backup holds all keys of the cluster, not only those in {namespace}.',
     where: 'Where to save it',
