@@ -10,7 +10,7 @@ import { Busy, type NodeBusy } from './busy';
 import { ChosenEtcd } from './chosen-etcd';
 import { ClusterWatch } from './cluster-watch';
 import { KeepRunning } from './keep-running';
-import { livingNodes } from './living-nodes';
+import { adoptNodes } from './living-nodes';
 import { refuseFor } from './data-version';
 import { mustLive, refuseHeldData, refuseOnWindows } from './refusals';
 import { DataFaults } from '../membership/data-faults';
@@ -216,19 +216,10 @@ export class LocalCluster implements Disposable {
    * app was not there.
    */
   adopt(processes: readonly ProcessEntry[]): void {
-    const living = livingNodes(this.nodes, processes, { cluster: this.#record, table: this.#around.table });
-    const wasStopping = living.length > 0 && living.every(({ node }) => node.isStopping);
-    this.watch.beginBefore(living);
-    for (const { node, entry, identity } of living) {
-      node.adopt(entry, identity);
-      this.#around.log.info('adopted a node', { cluster: this.id, node: node.name, pid: entry.pid });
-    }
-    for (const node of this.nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
+    const wasStopping = adoptNodes(this, processes, this.#around);
     void this.links.update();
-    eraseLeftovers(
-      this.#around.folder,
-      this.nodes.map(({ dataFolder }) => dataFolder),
-    );
+    const dataFolders = this.nodes.map(({ dataFolder }) => dataFolder);
+    eraseLeftovers(this.#around.folder, dataFolders);
     this.lookAtData();
     void this.#saver.keepSaved();
     // As during any stop, no start comes between: it would leave out the nodes that have not ended yet.
@@ -264,9 +255,7 @@ export class LocalCluster implements Disposable {
    * no longer wait for nodes to join. Throws NODE_NOT_ENDED when a process survives.
    */
   async stop(): Promise<void> {
-    const tellNextApp = () => {
-      for (const node of this.nodes) node.noteStopping(true);
-    };
+    const tellNextApp = () => this.nodes.forEach((node) => node.noteStopping(true));
     await this.#busy.stopCluster(tellNextApp, async () => {
       await this.membership.prepareUpdate();
       await this.#runner.stop();

@@ -3,6 +3,8 @@ import { isNodeProcess, type NodeIdentity, otherProgram, type ProcessEntry } fro
 import type { ProcessTable } from '../process/process-table';
 import { recordFor } from '../record/node-etcd';
 import type { ClusterRecord } from '../record/record';
+import type { ClusterWatch } from './cluster-watch';
+import type { ClusterContext } from './context';
 
 interface LivingNode {
   readonly node: LocalNode;
@@ -10,11 +12,34 @@ interface LivingNode {
   readonly identity: NodeIdentity;
 }
 
+interface Adopting {
+  readonly nodes: readonly LocalNode[];
+  readonly record: ClusterRecord;
+  readonly watch: ClusterWatch;
+}
+
+/** Gives the nodes their living processes, and notes the end of those that have lost theirs. Returns whether all were being stopped. */
+export function adoptNodes(
+  { nodes, record, watch }: Adopting,
+  processes: readonly ProcessEntry[],
+  { table, log }: Pick<ClusterContext, 'table' | 'log'>,
+): boolean {
+  const living = livingNodes(nodes, processes, { cluster: record, table });
+  const wasStopping = living.length > 0 && living.every(({ node }) => node.isStopping);
+  watch.beginBefore(living);
+  for (const { node, entry, identity } of living) {
+    node.adopt(entry, identity);
+    log.info('adopted a node', { cluster: record.id, node: node.name, pid: entry.pid });
+  }
+  for (const node of nodes) if (!node.lives && node.record.fate.kind === 'running') node.missed();
+  return wasStopping;
+}
+
 /**
  * The nodes that have one of these processes. A process that works in a folder that had this path before, and is not there
  * now, is not ours.
  */
-export function livingNodes(
+function livingNodes(
   nodes: readonly LocalNode[],
   processes: readonly ProcessEntry[],
   { cluster, table }: { readonly cluster: ClusterRecord; readonly table: ProcessTable },
