@@ -11,7 +11,7 @@ import { engine } from '../../rpc/engine';
 import { useLiveOf } from '../../rpc/live';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiFailure from '../../ui/UiFailure.vue';
-import { formatClock, formatNumber } from '../../words/format';
+import { formatDateTime, formatNumber } from '../../words/format';
 import { scanRequest, startScan } from './scan';
 import UsageFolders from './UsageFolders.vue';
 import UsageKeys from './UsageKeys.vue';
@@ -38,7 +38,7 @@ const status = computed(() => {
   if (!scan.value) return '';
   if (progress) return t('usage.scanning', { progress: amountText(progress) });
   return t('usage.scanned', {
-    time: formatClock(scan.value.at),
+    time: formatDateTime(scan.value.at),
     revision: formatNumber(scan.value.revision),
   });
 });

@@ -1,3 +1,4 @@
+import { startsWith } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { Measure, UsageFolder, UsageScan } from '@shared/contract/usage';
 import { defineStore } from 'pinia';
@@ -20,7 +21,7 @@ export function useOpenedFolder(connection: ConnectionRef, scan: () => UsageScan
   const all = useOpened().opened;
   const id = JSON.stringify(connection);
   const opened = computed(() => all.get(id) ?? AT_FIRST);
-  /** The listing, with the measure that it is ranked by. */
+  /** The listing, with the path and the measure that were asked for. */
   const folder = shallowRef<(UsageFolder & { readonly by: Measure }) | null>(null);
   const error = shallowRef<unknown>(null);
 
@@ -34,8 +35,8 @@ export function useOpenedFolder(connection: ConnectionRef, scan: () => UsageScan
         const listed = await engine.usage.folder({ connection, path, by }, { signal: abort.signal });
         if (abort.signal.aborted) return;
         // The folder is not in this scan.
-        if (listed.path.length < path.length) goUpTo(trail.length - 1);
-        else [folder.value, error.value] = [{ ...listed, by }, null];
+        if (!startsWith(listed.path, path)) goUpTo(trail.length - 1);
+        else [folder.value, error.value] = [{ ...listed, path, by }, null];
       } catch (failure) {
         if (!abort.signal.aborted) error.value = failure;
       }

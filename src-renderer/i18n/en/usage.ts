@@ -7,7 +7,7 @@ export default {
   scan: 'Scan',
   scanAgain: 'Scan again',
   scanning: 'Scanning: {progress}',
-  scanned: 'Scanned at {time}, revision {revision}',
+  scanned: 'Scanned {time} at revision {revision}',
   empty: 'The scan found no keys and no history.',
   about: '≈ {figure}',
   history: 'History takes {history}, and live data {live}',
