@@ -36,7 +36,7 @@ it('the scan leads from history that fills the database to its key', async () =>
   await section.getByRole('radio', { name: 'Keys' }).click();
   await expect.poll(first).toContain('config/');
 
-  await table.getByRole('button', { name: 'jobs/' }).click();
+  await table.getByRole('button', { name: '/jobs/' }).click();
   await table.getByRole('link', { name: 'state' }).click();
   await page.getByRole('button', { name: 'Version 21: show history' }).waitFor();
   await page.goBack();

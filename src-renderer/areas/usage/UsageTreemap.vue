@@ -88,13 +88,12 @@ const tiles = computed(() => {
 </template>
 
 <style scoped>
-/* History fills a tile from the bottom. It is hatched, so that it does not differ by colour alone. */
+/* History fills a tile from the bottom, and is paler than live data, as in the members' bars. */
 .tile {
-  --light: color-mix(in srgb, var(--accent) 8%, var(--surface));
-  --dark: color-mix(in srgb, var(--accent) 18%, var(--surface));
-  background:
-    repeating-linear-gradient(135deg, var(--light) 0 4px, var(--dark) 4px 8px) bottom / 100% var(--history)
-      no-repeat,
-    color-mix(in srgb, var(--accent) 34%, var(--surface));
+  background: linear-gradient(
+    to top,
+    color-mix(in srgb, var(--accent) 20%, var(--surface)) var(--history),
+    color-mix(in srgb, var(--accent) 44%, var(--surface)) var(--history)
+  );
 }
 </style>

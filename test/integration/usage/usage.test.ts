@@ -1,10 +1,13 @@
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { noTokens, UserTokens } from '../../../src-main/etcd/auth/token';
 import { plainSecurity } from '../../../src-main/etcd/tls/security';
+import { openSnapshot } from '../../../src-main/snapshots/open-snapshot';
 import { etcdFolders, startCluster } from '../../support/etcd/etcd';
 import { putNumbered } from '../../support/etcd/put-all';
 import { enableAuth } from '../../support/etcd/secured';
 import { forTest } from '../../support/for-test';
+import { launcher } from '../../support/launcher';
 import { connection, namesOf, serveUsage } from '../../support/usage';
 
 describe.each(etcdFolders())('what fills etcd $version', ({ folder: etcd }) => {
@@ -37,8 +40,8 @@ describe.each(etcdFolders())('what fills etcd $version', ({ folder: etcd }) => {
     expect([namesOf(found.largest)[0], namesOf(found.busiest)[0]]).toEqual(['/state/', '/many/']);
   });
 
-  it('history counts from the last compaction, with deleted keys and earlier lives', async () => {
-    const { scan, folder, write, remove, compactAll } = await start();
+  it('history counts from the last compaction, with deleted keys and earlier lives, also in a snapshot', async () => {
+    const { cluster, scan, folder, write, remove, compactAll } = await start();
     await write('a:old', 95, 20);
     await write('a:hot', 95, 5);
     await write('b:was', 995);
@@ -57,6 +60,13 @@ describe.each(etcdFolders())('what fills etcd $version', ({ folder: etcd }) => {
     ]);
     expect(namesOf(found.mostVersions)).toEqual(['a:hot', 'c:new', 'a:old']);
     expect(found.mostVersions[2]).toMatchObject({ versions: 1, version: 20 });
+
+    const file = join(cluster.data, 'saved.db');
+    await cluster.etcdctl(['snapshot', 'save', file]);
+    const { endpoint } = await forTest(openSnapshot(launcher, file));
+    const offline = await serveUsage({ endpoints: [endpoint], data: cluster.data });
+    expect(await offline.scan({ delimiter: ':' })).toMatchObject({ isEstimate: false, oldest: found.oldest });
+    expect(offline.folder()).toEqual(folder());
   });
 
   it('a namespace or a user with some rights gets that part, and is told so', async () => {
