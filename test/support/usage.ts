@@ -17,7 +17,10 @@ const bytes = (text: string) => Buffer.from(text);
 export const namesOf = (rows: readonly UsageRow[]) => rows.map(({ path }) => toText(path));
 
 /** The service `usage` for one cluster, and short ways to write to that, until the test ends. */
-export async function serveUsage({ endpoints, data }: Pick<TestCluster, 'endpoints' | 'data'>, credentials?: Credentials) {
+export async function serveUsage(
+  { endpoints, data }: Pick<TestCluster, 'endpoints' | 'data'>,
+  credentials?: Credentials,
+) {
   const client = kept(new EtcdClient({ endpoints, log: silentLog, ...(credentials && { credentials }) }));
   const connections = { client: () => client };
   const sources = await forTest(Sources.open(join(data, 'transfer'), connections));
