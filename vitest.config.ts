@@ -33,6 +33,7 @@ const VERSION_MATTERS = [
   ...[
     'access/permissions',
     'access/own-access',
+    'backups/save-snapshot',
     'local-etcd-versions',
     'logs',
     'raft/lost-leader',
