@@ -18,7 +18,7 @@ export function useKeyAccessActions(): readonly KeyAction[] {
       title: (subject) => t(isKey(subject) ? 'access.holders.ofKey' : 'access.holders.ofKeys'),
       command: t('access.holders.command'),
       icon: UserSearch,
-      applies: () => connection.snapshot === null,
+      applies: () => !connection.snapshot,
       run: (subject) => keys.openDialog(dialogs.holders, { path: subject.path, isFolder: !isKey(subject) }),
     },
     {

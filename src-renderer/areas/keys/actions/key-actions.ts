@@ -188,7 +188,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       section: 'open',
       title: (subject) => t(isFolder(subject) ? 'keys.folder.watch' : 'keys.key.watch'),
       icon: Eye,
-      applies: () => shown.snapshot === null,
+      applies: () => !shown.snapshot,
       run: (subject) => void watch(subject),
     },
     {

@@ -18,7 +18,7 @@ export function useSnapshotKeyActions(): readonly KeyAction[] {
   const [keys, connection] = [useKeys(), useConnection()];
   const common = {
     section: 'history',
-    applies: () => connection.snapshot !== null,
+    applies: () => Boolean(connection.snapshot),
     disabledReason: () =>
       connection.connections.some(({ kind }) => kind !== 'snapshot')
         ? null

@@ -18,7 +18,11 @@ vi.mock('../../../rpc/live', async () => (await import('../../../rpc/fake-live.f
 vi.mock('../../../connection/remotes', () => ({ useRemotes: () => remotes }));
 vi.mock('./tree', () => ({ useTree: () => tree }));
 
-const remotes: StorePart<typeof useRemotes, 'connections' | 'told'> = { connections: [], told: true };
+const remotes: StorePart<typeof useRemotes, 'connections' | 'snapshots' | 'told'> = {
+  connections: [],
+  snapshots: [],
+  told: true,
+};
 const nothing = { value: null };
 const tree = {
   error: nothing,
