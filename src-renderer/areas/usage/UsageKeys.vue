@@ -20,7 +20,7 @@ const amount = (measure: Measure) => ({
   text: (row: KeyUsage) => figureOf(row, measure, isEstimate),
 });
 const count = (name: 'versions' | 'version') => ({
-  title: t(`usage.${name}`),
+  title: t(`usage.count.${name}`),
   hint: t(`usage.hint.${name}`),
   text: (row: KeyUsage) => (row[name] === 0 ? '' : formatNumber(row[name])),
 });

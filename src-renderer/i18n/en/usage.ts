@@ -65,7 +65,6 @@ export default {
     none: 'No key has been changed.',
   },
   key: 'Key',
-  versions: 'Versions kept',
-  version: 'Since creation',
+  count: { versions: 'Versions kept', version: 'Since creation' },
   deleted: 'deleted',
 };
