@@ -345,7 +345,7 @@ it('connections of a newer app are said to be that, none is shown or saved, and 
       return weak.encrypt(text);
     },
   });
-  const data = { path: join(folder, 'connections.json'), version: 99, known: 3 };
+  const data = { path: join(folder, 'connections.json'), version: 99, known: 4 };
   expect(remotes.state.value).toMatchObject({ connections: [], problem: { code: 'FILE_NEWER', data } });
   await expect(remotes.save(null, draft)).rejects.toMatchObject({ code: 'FILE_NEWER', data });
   expect(() => remotes.remove('fa2313be-296a-4bdf-a0a5-0ae8f8079b1d')).toThrow(

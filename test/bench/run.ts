@@ -21,6 +21,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   snapshot: async () => (await import('./snapshot')).snapshot(),
   offline: async () => (await import('./offline')).offline(),
   usage: async () => (await import('./transfer/usage')).usage(),
+  metrics: async () => (await import('./metrics')).metrics(),
   overview: async () => (await import('./overview')).overview(),
   search: async () => (await import('./scale/search')).search(),
   timeline: async () => (await import('./timeline')).timeline(),

@@ -13,6 +13,13 @@ import { largeClusterScreens } from './large-cluster-screens';
 import { patternScreens } from './patterns/screens';
 import { type Screen, screens } from './screens';
 import { ServedApp, WINDOW } from './app/served-app';
+import { backupScreens } from './backup-screens';
+import { healthScreens } from './health-screens';
+import { metricsScreens } from './metrics-screens';
+import { snapshotScreens } from './snapshot-screens';
+import { storageScreens } from './storage-screens';
+import { upgradeScreens } from './upgrade-screens';
+import { usageScreens } from './usage-screens';
 import { until } from './until';
 
 const THEMES = ['light', 'dark'] as const;
@@ -20,8 +27,8 @@ const THEMES = ['light', 'dark'] as const;
 /** The window of a small laptop, the smallest supported, and a projector's. */
 const SIZES = [WINDOW, { width: 1000, height: 640 }, { width: 1920, height: 1080 }] as const;
 
-/** The pictures of the README: screen and theme. */
-const OF_README = [
+/** The pictures of the docs: screen and theme. */
+const OF_DOCS = [
   ['cluster-killed', 'light'],
   ['cluster-killed', 'dark'],
   ['keys', 'light'],
@@ -30,45 +37,63 @@ const OF_README = [
   ['playground-lock', 'light'],
   ['present-killed', 'dark'],
   ['replay', 'light'],
+  ['usage', 'light'],
+  ['backups', 'light'],
+  ['snapshot', 'light'],
+  ['metrics', 'light'],
+  ['health', 'light'],
+  ['storage', 'light'],
+  ['upgrade', 'light'],
 ] as const;
 
-/** Takes the pictures of the README, in a window of 1280 x 800, into `folder`. */
+/** Each of these lists starts in an empty data folder. */
+const UPKEEP: readonly (readonly Screen[])[] = [
+  [
+    ...screens.slice(0, screens.findIndex(({ name }) => name === 'cluster') + 1),
+    ...usageScreens,
+    ...backupScreens,
+    ...snapshotScreens,
+    ...metricsScreens,
+    ...healthScreens,
+    ...storageScreens,
+  ],
+  upgradeScreens,
+];
+
+/** Takes the pictures of the docs, in a window of 1280 x 800, into `folder`. */
 export async function takeScreenshots(folder: string): Promise<void> {
-  await walk(
-    folder,
-    [...screens, ...patternScreens, ...contentsScreens, ...drillScreens],
-    async (page, name) => {
-      for (const [screen, theme] of OF_README)
+  for (const list of [[...screens, ...patternScreens, ...contentsScreens, ...drillScreens], ...UPKEEP]) {
+    await walk(folder, list, async (page, name) => {
+      for (const [screen, theme] of OF_DOCS)
         if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
-    },
-  );
+    });
+  }
 }
 
 /** Takes every screen in both themes and all sizes into `folder`, for review. */
 export async function takeEveryScreen(folder: string): Promise<void> {
-  await walk(
-    folder,
-    [
-      ...screens,
-      ...patternScreens,
-      ...contentsScreens,
-      ...groupingScreens,
-      ...valueScreens,
-      ...drillScreens,
-      ...largeClusterScreens,
-    ],
-    async (page, name) => {
+  const daily = [
+    ...screens,
+    ...patternScreens,
+    ...contentsScreens,
+    ...groupingScreens,
+    ...valueScreens,
+    ...drillScreens,
+    ...largeClusterScreens,
+  ];
+  for (const list of [daily, ...UPKEEP]) {
+    await walk(folder, list, async (page, name) => {
       for (const size of SIZES) {
         await page.setViewportSize(size);
         for (const theme of THEMES)
           await take(page, theme, join(folder, `${name}-${size.width}-${theme}.png`));
       }
       await page.setViewportSize(WINDOW);
-    },
-  );
+    });
+  }
 }
 
-/** Walks through `list`, with the newest etcd in QUORATE_TEST_ETCD, or the one on PATH. */
+/** Walks through `list`, with the newest etcd in QUORATE_TEST_ETCD, or the one on PATH. An upgrade needs the two newest. */
 async function walk(
   folder: string,
   list: readonly Screen[],
@@ -76,7 +101,7 @@ async function walk(
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
   const newest = etcdFolders().sort((a, b) => b.version.localeCompare(a.version, 'en', { numeric: true }));
-  const home = await TestHome.make(newest.slice(0, 1));
+  const home = await TestHome.make(newest.slice(0, list === upgradeScreens ? 2 : 1));
   try {
     const app = await ServedApp.launch({ ...home.env(), SHELL: '/bin/bash' });
     try {
