@@ -12,7 +12,7 @@ import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
 
 /** A large database takes long: about 10 s per GB on a fast disk. Milliseconds. */
-const LONG_MS = 600_000;
+export const LONG_MS = 600_000;
 
 /** The revision that the cluster is at. One linearizable read of no key. */
 export async function presentRevision(client: EtcdClient, options: CallOptions = {}): Promise<bigint> {

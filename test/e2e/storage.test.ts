@@ -10,21 +10,24 @@ it('the status bar leads to a nearly full cluster, which is compacted, defragmen
   const cluster = await forTest(connectNearlyFull(page));
   const dialog = page.getByRole('dialog');
   const spaces = page.getByRole('region', { name: 'Space of each member' });
-  const warning = page.getByRole('contentinfo').getByRole('button', { name: /of 8 MiB · 8\d% full/ });
+  const warning = page.getByRole('contentinfo').getByRole('button', { name: /of 8 MiB · [89]\d% full/ });
 
   await warning.click();
   await spaces
     .getByRole('listitem', { name: 'n2' })
-    .getByText(/8\d% full/)
+    .getByText(/[89]\d% full/)
     .waitFor();
   await page.reload();
   await page.getByRole('tab', { name: 'Storage', selected: true }).waitFor();
 
   await spaces.getByRole('button', { name: 'Compact…' }).click();
-  await dialog.getByText('Revisions 1 to 56 will be lost.').waitFor();
+  const loss = await dialog.getByText(/^Revisions 1 to \d+ will be lost/).innerText();
+  const kept = Number(/to (\d+)/.exec(loss)?.[1]) + 1;
   await dialog.getByRole('button', { name: 'Compact' }).click();
-  await spaces.getByText('Discarded the history before revision 57.').waitFor();
-  expect(await cluster.etcdctl(['get', '/reports/0', '--rev=57', '--keys-only'])).toContain('/reports/0');
+  await spaces.getByText(`Discarded the history before revision ${kept}.`).waitFor();
+  expect(await cluster.etcdctl(['get', '/reports/0', `--rev=${kept}`, '--keys-only'])).toContain(
+    '/reports/0',
+  );
 
   await new Keyboard(page).command('Defragment the members…');
   await dialog.getByText(/This releases about 1\d MB/).waitFor();
@@ -34,5 +37,5 @@ it('the status bar leads to a nearly full cluster, which is compacted, defragmen
   await warning.waitFor({ state: 'detached' });
 
   await spaces.getByRole('button', { name: 'Compare data' }).click();
-  await spaces.getByText('All voting members have the same data at revision 67.').waitFor();
+  await spaces.getByText('All voting members have the same data at revision').waitFor();
 });

@@ -1,14 +1,33 @@
 import type { Page } from 'playwright-core';
+import { silentLog } from '../../src-main/base/log';
+import { put } from '../../src-main/etcd/calls/kv';
+import { EtcdClient } from '../../src-main/etcd/client/client';
+import { Maintenance } from '../../src-main/etcd/gen/maintenance_pb';
 import { startCluster, type TestCluster } from './etcd/etcd';
 import { button, type Screen, seen } from './screens';
 import { ConnectionView } from './views/connection-view';
 
+const QUOTA = 8 * 2 ** 20;
+
+/** The members must commit each write at once, so that their size is current. */
+async function fill({ endpoints }: TestCluster): Promise<void> {
+  const client = new EtcdClient({ endpoints, log: silentLog });
+  const isRoomy = async (endpoint: string) =>
+    Number((await client.callAt(endpoint, Maintenance.method.status, {})).dbSize) < 0.82 * QUOTA;
+  try {
+    for (let at = 0; (await Promise.all(endpoints.map(isRoomy))).includes(true); at++)
+      await put(client, { key: Buffer.from(`/reports/${at % 24}`), value: Buffer.alloc(50_000, 'x') });
+  } finally {
+    client.dispose();
+  }
+}
+
 /** Starts a cluster of three with a quota of 8 MiB, fills over 80 % of it mostly with history, and connects the window to it. */
 export async function connectNearlyFull(page: Page): Promise<TestCluster> {
-  const cluster = await startCluster({ size: 3, flags: [`--quota-backend-bytes=${8 * 2 ** 20}`] });
+  const flags = [`--quota-backend-bytes=${QUOTA}`, '--backend-batch-limit=1'];
+  const cluster = await startCluster({ size: 3, flags });
   try {
-    for (let at = 0; at < 66; at++)
-      await cluster.etcdctl(['put', `/reports/${at % 12}`, 'x'.repeat(100_000)]);
+    await fill(cluster);
     const connections = new ConnectionView(page);
     await connections.openNew();
     await connections.type({ Name: 'reports', Endpoints: cluster.endpoints.join('\n') });

@@ -83,11 +83,11 @@ const notes = computed(() => {
       <p class="flex flex-wrap items-center gap-2 text-xs text-ink-muted">
         {{ live ? t('storage.measured', { time: formatDateTime(live.at) }) : t('storage.unmeasured') }}
         <UiButton
-          v-if="!connection.remote?.namespace"
+          v-if="!live && !connection.remote?.namespace"
           size="sm"
           variant="ghost"
           @click="runCommand('usage.scan')"
-          >{{ t(live ? 'storage.measureAgain' : 'storage.measure') }}</UiButton
+          >{{ t('storage.measure') }}</UiButton
         >
       </p>
     </template>

@@ -25,7 +25,6 @@ export default {
   measured: 'Live data and history are estimates from the scan of {time}.',
   unmeasured: 'etcd does not tell live data from history. A scan of all keys does.',
   measure: 'Measure',
-  measureAgain: 'Measure again',
   quota: {
     assumed:
       'Before 3.6, etcd tells its quota only in its metrics, which could not be read. The default is assumed.',

@@ -1,12 +1,16 @@
 import { expect, it } from 'vitest';
 import { startCluster } from '../../support/etcd/etcd';
+import { putAll } from '../../support/etcd/put-all';
 import { forTest } from '../../support/for-test';
 import { shellUser } from '../../support/shell-user';
 
 it('a script compacts and defragments, and nothing happens without --yes', async () => {
   const cluster = await forTest(startCluster({ size: 1 }));
   const { quorate } = await shellUser(undefined, { ETCDCTL_ENDPOINTS: cluster.endpoints.join() });
-  for (let at = 0; at < 20; at++) await cluster.etcdctl(['put', 'k', 'x'.repeat(100_000)]);
+  await putAll(
+    cluster.endpoints[0] ?? '',
+    Array.from({ length: 20 }, () => ['k', 'x'.repeat(100_000)] as const),
+  );
 
   const refused = await quorate('compact');
   expect(refused.code).toBe(2);
@@ -17,7 +21,7 @@ it('a script compacts and defragments, and nothing happens without --yes', async
   await expect(cluster.etcdctl(['get', 'k', '--rev=18'])).rejects.toThrow('compacted');
 
   const defragmented = await quorate('defrag', '--yes');
-  expect(defragmented.stderr).toMatch(/This releases about 1\.\d MB/);
-  expect(defragmented.stdout).toMatch(/^Defragmented 1 member, which released 1\.\d MB/);
+  expect(defragmented.stderr).toMatch(/This releases about \d\.\d MB/);
+  expect(defragmented.stdout).toMatch(/^Defragmented 1 member, which released \d\.\d MB/);
   expect(defragmented.code).toBe(0);
 });

@@ -17,6 +17,7 @@ describe.each(etcdFolders())('with etcd $version', ({ folder }) => {
     const { storage, client, churn, ended, steps } = serveStorage(cluster.endpoints);
     await churn(40);
     await ended(storage.compact(connection, 41n));
+    for (const member of (await storage.current(connection)).members) expect(member.inUse).toBeLessThan(MIB);
 
     const acknowledged: string[] = [];
     let isWriting = true;
