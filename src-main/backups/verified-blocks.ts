@@ -14,11 +14,11 @@ export interface BlockListener {
   ended(sha256: string | null): void;
 }
 
-/** Joins the pieces of a snapshot into blocks for its file, and checks them against the hash at its end. */
+/** Groups the pieces of a snapshot into blocks for its file, and checks them against the hash at its end. */
 export async function* verifiedBlocks(
   pieces: AsyncIterable<SnapshotPiece>,
   listener: BlockListener,
-): AsyncGenerator<Uint8Array, void, undefined> {
+): AsyncGenerator<readonly Uint8Array[], void, undefined> {
   const hash = createHash('sha256');
   const tail: Uint8Array[] = [];
   const pending: Uint8Array[] = [];
@@ -36,9 +36,9 @@ export async function* verifiedBlocks(
     listener.received(received);
     if (received - passed < BLOCK_BYTES) continue;
     passed = received;
-    yield Buffer.concat(pending.splice(0));
+    yield pending.splice(0);
   }
   const sha256 = hash.digest();
   listener.ended(sha256.equals(Buffer.concat(tail)) ? sha256.toString('hex') : null);
-  yield Buffer.concat(pending);
+  yield pending;
 }

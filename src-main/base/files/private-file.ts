@@ -13,6 +13,12 @@ export interface PrivateFileOptions {
   readonly signal?: AbortSignal;
 }
 
+/** A part of a file. A list is written in one call, without joining it. */
+type Piece = string | Uint8Array | readonly Uint8Array[];
+
+/** The disk is told to catch up after so many bytes, so that little is left for it at the end. */
+const FLUSH_BYTES = 16 * 2 ** 20;
+
 /** What follows the name of a file until it is complete. */
 const PARTIAL = /^\.[0-9a-f]{6}\.partial$/;
 
@@ -22,7 +28,7 @@ const PARTIAL = /^\.[0-9a-f]{6}\.partial$/;
  */
 export async function writePrivateFile(
   path: string,
-  pieces: AsyncIterable<string | Uint8Array>,
+  pieces: AsyncIterable<Piece>,
   { existing = 'replace', signal }: PrivateFileOptions = {},
 ): Promise<number> {
   await refuseTaken(path, existing);
@@ -30,14 +36,7 @@ export async function writePrivateFile(
   const onDisk = <T>(operation: () => Promise<T>) => withFileFailures(path, 'write', operation);
   const handle = await onDisk(() => open(partial, 'wx', PRIVATE_FILE));
   try {
-    let writing = Promise.resolve();
-    for await (const piece of pieces) {
-      await writing;
-      // The next piece is made while this one is written. A failure is thrown at the next `await`.
-      writing = onDisk(() => writeAll(handle, piece));
-      writing.catch(() => undefined);
-    }
-    await writing;
+    await writePieces(handle, pieces, onDisk);
     return await onDisk(async () => {
       const { size } = await handle.stat();
       // Without this, some file systems may keep the rename and lose the content.
@@ -71,10 +70,34 @@ export async function removePartials(path: string): Promise<void> {
   }
 }
 
-/** `writeFile` would make a call of each 512 kB. */
-async function writeAll(handle: FileHandle, piece: string | Uint8Array): Promise<void> {
-  const bytes = typeof piece === 'string' ? Buffer.from(piece) : piece;
-  for (let at = 0; at < bytes.length;) at += (await handle.write(bytes, at)).bytesWritten;
+/** The next piece is made while one is written, and while earlier ones are flushed. Their failures are thrown at a later `await`. */
+async function writePieces(
+  handle: FileHandle,
+  pieces: AsyncIterable<Piece>,
+  onDisk: <T>(operation: () => Promise<T>) => Promise<T>,
+): Promise<void> {
+  let [writing, flushing] = [Promise.resolve(0), Promise.resolve()];
+  let [unflushed, isFlushing] = [0, false];
+  for await (const piece of pieces) {
+    unflushed += await writing;
+    writing = onDisk(() => writeAll(handle, piece));
+    writing.catch(() => undefined);
+    if (unflushed < FLUSH_BYTES || isFlushing) continue;
+    [unflushed, isFlushing] = [0, true];
+    flushing = onDisk(() => handle.datasync()).then(() => void (isFlushing = false));
+    flushing.catch(() => undefined);
+  }
+  await Promise.all([writing, flushing]);
+}
+
+/** Returns the piece's size. */
+async function writeAll(handle: FileHandle, piece: Piece): Promise<number> {
+  const parts = typeof piece === 'string' ? [Buffer.from(piece)] : [piece].flat();
+  const size = parts.reduce((sum, { length }) => sum + length, 0);
+  const { bytesWritten } = await handle.writev(parts);
+  // A disk that fills up takes a part without an error. The next write reports it.
+  if (bytesWritten < size) await handle.writeFile(Buffer.concat(parts).subarray(bytesWritten));
+  return size;
 }
 
 /** A hard link never replaces a file. Where the file system has no links, the name is checked just before the rename. */
