@@ -1,4 +1,5 @@
 import { alarmIn } from '@shared/contract/members';
+import { Failure } from '../base/failure';
 import { status } from '../etcd/calls/maintenance';
 import type { EtcdChannel } from '../etcd/client/channel';
 import type { EtcdClient } from '../etcd/client/client';
@@ -50,7 +51,7 @@ export async function currentMember(client: EtcdClient, signal: AbortSignal): Pr
 async function confirmedLeader(candidate: Candidate, signal: AbortSignal): Promise<ChosenMember> {
   const leads = candidate.status?.leader === candidate.status?.header?.memberId;
   if (leads && (await isUpToDate(candidate, signal))) return { ...candidate, isCurrent: true };
-  throw new Error('not the leader');
+  throw new Failure('NO_LEADER', { endpoint: candidate.channel.endpoint });
 }
 
 async function isUpToDate(candidate: Candidate, signal: AbortSignal): Promise<boolean> {
