@@ -104,9 +104,7 @@ function factsOf({ before = [], between = [], upMinutes = 2, earlier, status, sp
         problem: null,
       })),
     },
-    storage: {
-      value: { members: named.map((each) => ({ ...each, ...sound, quotaSource: 'status', ...space })) },
-    },
+    spaces: named.map((each) => ({ ...each, ...sound, quotaSource: 'status', ...space })),
     revisions: { value: { oldest: 1n, newest: 20n } },
     hashes: 'not-wanted',
     usage: null,

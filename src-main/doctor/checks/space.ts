@@ -4,7 +4,7 @@ import type { MemberSpace } from '@shared/contract/storage';
 import { LIMITS } from '@shared/etcd/limits';
 import { truncated } from '../../base/bytes/truncate';
 import type { Facts } from '../facts/facts';
-import { answered, type Check, levelAt, seen, started, untold } from './check';
+import { answered, type Check, eachStatus, levelAt, seen } from './check';
 
 /** The gain from which etcd's mixin advises a defragmentation, if it is also over half of the file. Bytes. */
 const WORTH_FREEING = 100 * 2 ** 20;
@@ -21,12 +21,10 @@ function eachSpace(
   facts: Facts,
   judge: (space: MemberSpace, member: string) => Evidence | readonly Evidence[],
 ) {
-  return answered(facts.storage, ({ members }) =>
-    started(facts).flatMap((member) => {
-      const space = members.find(({ memberId }) => memberId === member.status?.memberId);
-      return space ? judge(space, member.name) : untold(member);
-    }),
-  );
+  return eachStatus(facts, (status, member) => {
+    const space = facts.spaces.find(({ memberId }) => memberId === status.memberId);
+    return space ? judge(space, member.name) : seen('unknown', 'untold');
+  });
 }
 
 export const quota: Check = (facts) =>
@@ -51,7 +49,7 @@ export const freeSpace: Check = (facts) =>
   });
 
 export const growth: Check = (facts) => {
-  const spaces = facts.storage && 'value' in facts.storage ? facts.storage.value.members : [];
+  const { spaces } = facts;
   if (spaces.length > 0 && spaces.every((space) => space.growth === null)) return 'tooShort';
   return eachSpace(facts, ({ growth: trend }, member) => {
     if (!trend) return [];
@@ -74,10 +72,9 @@ export const compaction: Check = ({ revisions }) =>
   });
 
 /** A prefix is a warning when it takes half of the quota by itself. */
-export const prefixes: Check = ({ usage, storage }) => {
+export const prefixes: Check = ({ usage, spaces }) => {
   if (!usage) return 'noScan';
-  const quotas =
-    storage && 'value' in storage ? storage.value.members.flatMap((space) => space.quota ?? []) : [];
+  const quotas = spaces.flatMap((space) => space.quota ?? []);
   const half = Math.min(...quotas) / 2;
   const [date, nameOf] = [usage.at, (path: Uint8Array) => truncated(toText(path))];
   const found = [

@@ -4,7 +4,7 @@ import type { CertificateReport } from '@shared/contract/connections';
 import type { MemberHealth } from '@shared/contract/health';
 import type { MemberRow, MembersReport, MemberStatus } from '@shared/contract/members';
 import type { UsageSummary } from '@shared/contract/usage';
-import type { HashComparison, StorageState } from '@shared/contract/storage';
+import type { HashComparison, MemberSpace } from '@shared/contract/storage';
 import type { MemberMetrics } from '../../metrics/scraper';
 
 /** What a question brought: its answer, or why there is none. */
@@ -68,7 +68,7 @@ export interface Facts {
   /** Asked only where the gate is `users`. */
   readonly accounts: Asked<Accounts> | null;
   readonly metrics: Asked<readonly MemberMetrics[]> | null;
-  readonly storage: Asked<Pick<StorageState, 'members'>> | null;
+  readonly spaces: readonly MemberSpace[];
   /** The oldest is 1 until the first compaction. */
   readonly revisions: Asked<{ readonly oldest: bigint; readonly newest: bigint }> | null;
   readonly hashes: Asked<HashComparison> | 'not-wanted' | null;

@@ -23,7 +23,7 @@ export interface Sources {
   readonly remotes: Pick<RemoteConnections, 'recordOf'>;
   readonly clusters: Pick<LocalClusters, 'state'>;
   readonly metrics: Pick<Metrics, 'read'>;
-  readonly storage: Pick<Storage, 'current' | 'revisions' | 'compareHashes'>;
+  readonly storage: Pick<Storage, 'follow' | 'revisions' | 'compareHashes'>;
   readonly usage: Pick<UsageSummaries, 'latest'>;
 }
 
@@ -57,6 +57,8 @@ export async function gather(sources: Sources, request: Request, signal: AbortSi
   const opening = { ms: Math.max(isRouted ? FIRST_ROUTED_MS : QUESTION_MS, slowMs), signal };
   // A remote cluster is observed only while somebody listens.
   const listening = source.state.onChange(() => undefined);
+  // It follows the same answers, and so waits for no hung member itself.
+  const space = storage.follow(connection);
   try {
     const first = await sampleMembers(source, local, opening);
     refuseWithoutSecrets(first);
@@ -71,13 +73,12 @@ export async function gather(sources: Sources, request: Request, signal: AbortSi
       // One answer that a busy machine gave late is no outage.
       return first.health.isWhole && !second.health.isWhole ? sampleMembers(source, local, limit) : second;
     };
-    const [cluster, answers, access, ownCertificates, metrics, space, revisions] = await Promise.all([
+    const [cluster, answers, access, ownCertificates, metrics, revisions] = await Promise.all([
       again(),
       askMembers(client, first, limit),
       endpoint === undefined ? { gate: null, accounts: null } : askAccess(client, endpoint, limit),
       ask('', limit, async () => certificatesOf(await connections.specOfAll(connection))),
       askCluster((asking) => scrapeTwice(sources.metrics, connection, asking), 2 * limit.ms),
-      askCluster(() => storage.current(connection), 2 * limit.ms),
       askCluster((asking) => storage.revisions(connection, asking)),
     ]);
     // Members that have come back since the first sample.
@@ -92,7 +93,7 @@ export async function gather(sources: Sources, request: Request, signal: AbortSi
       ownCertificates,
       ...access,
       metrics,
-      storage: space,
+      spaces: space.state.value.members,
       revisions,
       // Last, because it would slow down what the others measure.
       hashes: request.hashes
@@ -101,6 +102,7 @@ export async function gather(sources: Sources, request: Request, signal: AbortSi
       usage: usage.latest(connection).value,
     };
   } finally {
+    void space.dispose();
     void listening.dispose();
   }
 }

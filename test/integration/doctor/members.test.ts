@@ -42,6 +42,8 @@ it('a report finds a hung member, a lost quorum and a dead cluster', long, async
   await cluster.node('n1').healthy();
   const doctor = await openDoctor({ endpoints: cluster.endpoints });
   expect(await doctor.troubles()).toMatchObject({ reachable: 'warning', tolerance: 'warning' });
+  const quota = (await doctor.report()).findings.find(({ check }) => check === 'quota');
+  expect(quota?.evidence.map(({ level }) => level)).toEqual(['unknown', 'ok', 'ok']);
 
   await cluster.node('n2').kill();
   await until('n1 knows no leader', async () =>
