@@ -154,9 +154,12 @@ module.exports = {
     {
       name: 'areas-know-no-rpc',
       comment:
-        'An area is used by the window, by tests and by benchmarks alike: only its `area.ts` knows the contract calls.',
+        'An area is used by the window, by tests and by benchmarks alike: only its `area.ts` knows the contract calls. So does the guard, which judges them.',
       severity: 'error',
-      from: { path: `^src-main/(${AREAS})/`, pathNot: `^src-main/(${AREAS})/area\\.ts$` },
+      from: {
+        path: `^src-main/(${AREAS})/`,
+        pathNot: `^src-main/((${AREAS})/area|guards/write-guard)\\.ts$`,
+      },
       to: { path: '^src-main/(rpc/|[^/]+\\.ts$)' },
     },
     {

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { EngineInfo } from './app/area';
 import type { HostCapabilities } from './base/host/capabilities';
 import type { DisposableStore } from './base/lifecycle';
@@ -124,6 +125,9 @@ export async function openServices(
   );
   const connections = new Connections(localConnections(clusters, clients, toolchain), remotes);
   const bindings = new Bindings(dataFolder, (to) => connections.has(to), log);
+  // A backup is decoded with the schemas of its cluster.
+  const messageOf = (to: ConnectionRef, key: Uint8Array) =>
+    bindings.messageOf(to, key) ?? bindings.messageOf(connections.backupOf(to) ?? to, key);
   const sources = parts.add(await Sources.open(join(dataFolder, 'transfer'), connections));
   const journal = parts.add(new Journal(join(dataFolder, 'changes'), log));
   const changes = new DirectWrites(journal, (to) => connections.client(to));
@@ -140,7 +144,7 @@ export async function openServices(
     clusters,
     remotes,
     connections,
-    values: parts.add(new Values({ launcher, messageOf: (to, key) => bindings.messageOf(to, key) })),
+    values: parts.add(new Values({ launcher, messageOf })),
     bindings,
     sources,
     journal,

@@ -25,8 +25,9 @@ const all = useConnection();
 /** What Quorate uses to reach the cluster, and the lines cannot give. */
 const notes = computed(() => {
   const shown = all.find(connection);
-  if (shown?.kind !== 'remote')
-    return shown?.cluster.security === 'mutual-tls' ? [t('access.service.needsCertificate')] : [];
+  if (shown?.kind === 'local')
+    return shown.cluster.security === 'mutual-tls' ? [t('access.service.needsCertificate')] : [];
+  if (shown?.kind !== 'remote') return [];
   const { tls, route } = shown.remote;
   const hop = hopsOf(route).at(-1);
   return [
