@@ -27,6 +27,17 @@ function roundHalfEven(value: number): number {
   return value - floor === 0.5 && floor % 2 === 0 ? floor : Math.round(value);
 }
 
+const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
+
+/** The size of a database, of a part of it, or of its quota. In powers of 1024, as people set quotas: `27.6 MiB`, `2 GiB`. */
+export function formatSpace(bytes: number): string {
+  let [value, power] = [bytes, 0];
+  for (; value >= 1023.5 && power < BINARY.length - 1; power++) value /= 1024;
+  const digits =
+    power === 0 || value >= 100 ? grouped(Math.round(value)) : figure(value, value < 10 && power > 2 ? 2 : 1);
+  return `${digits} ${BINARY[power] ?? ''}`;
+}
+
 /**
  * A quota in MiB or GiB when it is a whole number of them, because that is how people set it; otherwise as
  * `formatBytes`.
