@@ -45,7 +45,9 @@ export function backupsArea(needs: AreaNeeds, os: Implementer['backups']) {
       await refuseTaken(path, target.existing);
       return { job: backups.start(connection, { ...target, path }).id };
     }),
-    remove: os.remove.handler(async ({ input }) => void (await backups.remove(input.backup))),
+    remove: os.remove.handler(async ({ input }) => {
+      await backups.remove(input.backup);
+    }),
     download: os.download.handler(async ({ input, context: { downloads } }) => {
       if (!downloads)
         throw new Failure('UNSUPPORTED_HERE', { action: 'choose-file', platform: process.platform });

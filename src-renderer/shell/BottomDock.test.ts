@@ -1,11 +1,13 @@
 import type { AreaName } from '@shared/contract/contract';
 import { enableAutoUnmount, mount } from '@vue/test-utils';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { nextTick } from 'vue';
 import type { TextsIn } from '../i18n/text';
 import BottomDock from './BottomDock.vue';
 import { type Area, areasKey } from '../navigation/area';
 import { useDock } from '../navigation/dock';
+
+vi.mock('../connection/current', () => ({ useConnection: () => ({ snapshot: null }) }));
 
 const panel = (id: AreaName & TextsIn<'shell.panel'>, template: string): Area => ({
   id,

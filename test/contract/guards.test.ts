@@ -124,7 +124,7 @@ it('no procedure writes through a read-only connection, or through a confirming 
   assert(saved.kind === 'saved' && saved.change !== undefined);
   const { id: lease } = await client.leases.grant({ connection, ttl: 600, id: null });
   const [memberId = ''] = (await etcdctl('member list')).split(',');
-  const known = { connection, endpoint: cluster.endpoints[0] ?? '', memberId, lease, change: saved.change };
+  const known = { connection, memberId, lease, change: saved.change };
   const before = await everything();
 
   for (const [access, code, options] of [

@@ -17,7 +17,8 @@ import {
 } from '../../members/sample';
 import { remoteKind } from './remote-kind';
 
-const shown: StorePart<typeof useConnection, 'remote' | 'readOnly'> = {
+const shown: StorePart<typeof useConnection, 'remote' | 'readOnly' | 'find' | 'ref'> = {
+  ref: null,
   remote: {
     id: 'r1',
     name: 'shop',
@@ -29,6 +30,7 @@ const shown: StorePart<typeof useConnection, 'remote' | 'readOnly'> = {
     hasPassword: false,
   },
   readOnly: false,
+  find: () => undefined,
 };
 const members: StorePart<typeof useMembers, 'state' | 'error'> = { state: null, error: null };
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);

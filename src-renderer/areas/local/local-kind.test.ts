@@ -23,7 +23,12 @@ const clusters: StorePart<typeof useClusters, Parts> = {
   whyWait: () => null,
   openFolder,
 };
-const shown: StorePart<typeof useConnection, 'remote' | 'ready'> = { remote: null, ready: true };
+const shown: StorePart<typeof useConnection, 'remote' | 'ready' | 'find' | 'ref'> = {
+  ref: null,
+  remote: null,
+  ready: true,
+  find: () => undefined,
+};
 const members: StorePart<typeof useMembers, 'state' | 'error'> = {
   state: null,
   error: { code: 'NOT_FOUND', data: { what: 'cluster', name: 'demo' } } satisfies FailureValue,

@@ -34,7 +34,10 @@ const crumbs = computed(() => {
 const nav = useTemplateRef<HTMLElement>('nav');
 
 function open(row: UsageRow): void {
-  if (!row.isFolder) return openPlace({ area: 'keys', connection, parts: partsOf(row) });
+  if (!row.isFolder) {
+    openPlace({ area: 'keys', connection, parts: partsOf(row) });
+    return;
+  }
   enter(row.path);
   // The button that had the focus goes with its row.
   nav.value?.focus({ preventScroll: true });

@@ -4,7 +4,6 @@ import type { WorkloadPlan } from '@shared/contract/workload';
 /** What the writes work on. All of it exists. */
 export interface Targets {
   readonly connection: ConnectionRef;
-  readonly endpoint: string;
   readonly memberId: string;
   readonly lease: string;
   readonly plan: string;
@@ -20,7 +19,7 @@ export const workloadPlan: WorkloadPlan = {
 };
 
 /** A valid input for each procedure that writes, by its name. The cluster has the key `/app/a`, the user `ann` and the role `team`. */
-export function everyWrite({ connection, endpoint, memberId, lease, plan, change, list }: Targets) {
+export function everyWrite({ connection, memberId, lease, plan, change, list }: Targets) {
   const [key, prefix, value] = [bytes('/app/a'), bytes('/app/'), bytes('new')];
   const guard = { kind: 'none' };
   const folder = { prefix, confirmed: { count: 2, revision: '3' } };
