@@ -1,5 +1,5 @@
 import { compactionPoint, keptByDefault } from '@shared/etcd/compaction';
-import { lossText } from '../../src-renderer/areas/storage/words';
+import { freedText, lossText } from '../../src-renderer/areas/storage/words';
 import { t } from '../../src-renderer/i18n/text';
 import type { Run } from '../frame/action';
 import { CommandError } from '../frame/exit';
@@ -27,11 +27,14 @@ export const compact: Run<Options> = (invocation) =>
     const point = compactionPoint(history, kept);
     const data = { ...told, revision: point };
     if (point === null) return { data, lines: [t('storage.compact.nothing')], work: null };
+    // A compaction needs no estimate.
+    const gains = await engine.storage.gains({ connection }, { signal }).catch(() => null);
     return {
       data,
       lines: [
         lossText(history.oldest, point),
         t('storage.compact.lostText'),
+        ...(gains ? [freedText(gains, point)] : []),
         ...(namespace ? [t('storage.compact.namespace')] : []),
       ],
       work: {

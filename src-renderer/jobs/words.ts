@@ -9,7 +9,7 @@ import {
 import { inTurn } from '../i18n/list';
 import { t, type TextKey } from '../i18n/text';
 import { withMarks } from '../values/key-text';
-import { formatBytes, formatMs, formatNumber } from '../words/format';
+import { formatBytes, formatMs, formatNumber, formatSpace } from '../words/format';
 import { changeTitle } from './change-words';
 
 /** What a job is doing, or how it ended and how far it had come, in a few words. A result's `count` chooses the plural form. */
@@ -44,11 +44,11 @@ function prefixText(about: { readonly prefix: string; readonly only?: 'permitted
 
 type TextData = Readonly<Record<string, string | number>>;
 
-/** Data as texts write it. A number whose name ends in `bytes` or `Bytes` is a size. */
+/** Data as texts write it. A number whose name ends in `bytes` or `Bytes` is space in a database. */
 function written(data: TextData): TextData {
   const entries = Object.entries(data);
   const figure = (name: string, value: number) =>
-    /bytes$/i.test(name) ? formatBytes(value) : formatNumber(value);
+    /bytes$/i.test(name) ? formatSpace(value) : formatNumber(value);
   return Object.fromEntries(
     entries.map(([name, value]) => [name, typeof value === 'number' ? figure(name, value) : value]),
   );

@@ -18,6 +18,11 @@ export function alarmsOf(state: MembersState | null): readonly NamedAlarm[] {
     .sort((one, other) => compareTexts(one.name, other.name));
 }
 
+/** Whether NOSPACE is raised. */
+export function lacksSpace(state: MembersState | null): boolean {
+  return alarmsOf(state).some(({ alarm }) => alarm.kind === 'nospace');
+}
+
 /** The alarms that members report while they hide their status, each kind once. */
 export function hiddenAlarmsOf(state: MembersState | null): readonly Alarm['kind'][] {
   return [...new Set(state?.rows.flatMap(({ hidden }) => hidden?.alarm ?? []))];

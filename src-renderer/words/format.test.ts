@@ -6,9 +6,8 @@ import {
   formatClockMs,
   formatMs,
   formatNumber,
-  formatQuota,
-  formatUsed,
   formatShort,
+  formatSpace,
   shareNotInUse,
   shortened,
   shortenedToEnd,
@@ -35,10 +34,14 @@ describe('figures', () => {
   it.each([
     [2_147_483_648, '2 GiB'],
     [16_777_216, '16 MiB'],
-    [2_000_000_000, '2.0 GB'],
+    [2_000_000_000, '1.86 GiB'],
+    [28_940_000, '27.6 MiB'],
+    [500_000_000, '477 MiB'],
+    [2 ** 20 - 1, '1 MiB'],
+    [20_480, '20 KiB'],
     [0, '0 B'],
-  ])('a quota of %d is shown as %s', (bytes, text) => {
-    expect(formatQuota(bytes)).toBe(text);
+  ])('a database or quota of %d bytes is shown as %s', (bytes, text) => {
+    expect(formatSpace(bytes)).toBe(text);
   });
 
   it.each([
@@ -86,12 +89,4 @@ it('texts are sorted by the language, and figures by their value', () => {
 
 it('a shortened text has no half of a character', () => {
   expect([shortened('😀😀😀', 3), shortenedToEnd('😀😀😀', 3)]).toEqual(['😀…', '…😀']);
-});
-
-it.each([
-  [20_480, 2 ** 31, '20 kB'],
-  [8_100_000, 2 ** 23, '7.7 MiB'],
-  [8_100_000, 9_000_000, '8.1 MB'],
-])('%d bytes beside a quota of %d read as %s', (bytes, quota, text) => {
-  expect(formatUsed(bytes, quota)).toBe(text);
 });

@@ -3,7 +3,7 @@ import { grouped, inTenths, numberFormat } from '../i18n/number';
 
 /*
  * How figures look, the same in table, ring and status bar: separators as the window's language writes them, units of
- * the SI, and times of day in 24 hours. Nothing else formats figures; the words around them come from i18n.
+ * the SI except for databases, and times of day in 24 hours. Nothing else formats figures; the words around them come from i18n.
  */
 
 /** With at most this many digits after the decimal separator. */

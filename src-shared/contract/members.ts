@@ -212,9 +212,10 @@ export const members = {
   /** The writes of all connections that wait for a leader. */
   held: live(v.object({}), heldWrites),
   /** Ends an alarm. `clusterId` names the cluster that raised it; OTHER_CLUSTER when another one would get the call. */
-  disarm: writing(v.object({ connection: connectionRef, clusterId, alarm }), ({ connection }) => ({
+  disarm: writing(v.object({ connection: connectionRef, clusterId, alarm }), (input) => ({
     action: 'disarm',
-    to: connection,
+    to: input.connection,
+    subject: input.alarm.kind.toUpperCase(),
   })).output(v.void()),
   /** Cancels those writes if they still wait: each fails with NOT_SENT. */
   cancelHeld: procedure

@@ -59,6 +59,10 @@ const hashComparison = v.object({
 });
 export type HashComparison = v.InferOutput<typeof hashComparison>;
 
+/** About how many bytes of each member a compaction frees, at this revision and up to the next one that is listed. */
+const compactionGain = v.object({ revision: int64, bytes: v.number() });
+export type CompactionGain = v.InferOutput<typeof compactionGain>;
+
 const one = { connection: connectionRef };
 const started = v.object({ job: v.string() });
 
@@ -72,6 +76,8 @@ export const storage = {
   revisions: procedure
     .input(v.object(one))
     .output(v.object({ oldest: int64, newest: int64, from: readFrom })),
+  /** In the order of the revisions. Replays the whole history, so it is null where that would strain etcd, and in a namespace. */
+  gains: procedure.input(v.object(one)).output(v.nullable(v.array(compactionGain))),
   /** Starts a job that discards the history of all keys before `revision`. */
   compact: writing(v.object({ ...one, revision: int64, from: v.optional(readFrom) }), ({ connection }) => ({
     action: 'compact',

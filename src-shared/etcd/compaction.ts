@@ -19,3 +19,12 @@ export function keptByDefault({ oldest, newest }: History): bigint {
 export function compactionPoint({ oldest, newest }: History, kept: bigint): bigint | null {
   return newest - kept > oldest ? newest - kept : null;
 }
+
+/** About how many bytes a compaction at `point` frees, and how many more one that keeps no history would. */
+export function freedAt(
+  gains: readonly { readonly revision: string; readonly bytes: number }[],
+  point: bigint | null,
+) {
+  const freed = gains.findLast(({ revision }) => point !== null && BigInt(revision) <= point)?.bytes ?? 0;
+  return { freed, left: (gains.at(-1)?.bytes ?? 0) - freed };
+}

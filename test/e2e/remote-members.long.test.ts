@@ -118,7 +118,7 @@ describe('the members of a remote cluster', () => {
       .click();
     await app.page.getByRole('menuitem', { name: 'All connections…' }).click();
     await dialog()
-      .getByText(/shop\s*3\/3 up\s*n4\s*3\.\d+\.\d+\s*\d+ kB/)
+      .getByText(/shop\s*3\/3 up\s*n4\s*3\.\d+\.\d+\s*\d+ KiB/)
       .first()
       .waitFor();
     await dialog().getByText('unreachable').waitFor();

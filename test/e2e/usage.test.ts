@@ -28,7 +28,7 @@ it('the scan leads from history that fills the database to its key', async () =>
 
   await new Keyboard(page).command('Find what fills the storage');
   const section = page.getByRole('region', { name: 'What fills it' });
-  await section.getByText('History takes 2.0 MB').waitFor();
+  await section.getByText('History takes 1.9 MiB').waitFor();
   await section.getByRole('list', { name: 'Where the history is' }).getByText('/jobs/state').waitFor();
   const table = section.getByRole('table', { name: 'Folders and keys' });
   const first = () => table.getByRole('row').nth(1).innerText();

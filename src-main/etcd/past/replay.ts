@@ -41,7 +41,9 @@ export interface Replay {
   readonly after: bigint;
   readonly upTo: bigint;
   /** Gets the changes of each range in order. Bytes are views: copy what you keep. What it throws ends the replay. */
-  readonly take: (kv: KeyValue, isDeleted: boolean) => void;
+  readonly take: (kv: KeyValue, isDeleted: boolean, replaced?: KeyValue) => void;
+  /** Whether `take` also gets the version that a change replaced. */
+  readonly prevKv?: boolean;
   /** Called after each batch, with the revision that all ranges have reached. */
   readonly progress?: (revision: bigint) => void;
 }
@@ -50,7 +52,8 @@ export interface Replay {
  * Replays changes, and ends at the first one after `upTo`. Without such a change it takes over a second to be sure of the end.
  * REVISION_COMPACTED, WENT_BACK, CANCELLED, and what a watch is refused with.
  */
-export async function replay(reader: Reader, { ranges, after, upTo, take, progress }: Replay): Promise<void> {
+export async function replay(reader: Reader, asked: Replay): Promise<void> {
+  const { ranges, after, upTo, take, progress, prevKv = false } = asked;
   if (upTo <= after) return;
   const { client, log, signal } = reader;
   const isProxy = await leadsToProxy(await client.pick());
@@ -63,14 +66,14 @@ export async function replay(reader: Reader, { ranges, after, upTo, take, progre
     const watch = { reached: after, quietMs: 0, isDone: false };
     const session = new WatchSession(
       client,
-      { ...range, startRevision: after + 1n },
+      { ...range, startRevision: after + 1n, prevKv },
       {
         events(events) {
           if (watch.isDone || errors.length > 0) return;
           watch.quietMs = 0;
           try {
-            for (const { type, kv } of events) {
-              if (kv && kv.modRevision <= upTo) take(kv, type === Event_EventType.DELETE);
+            for (const { type, kv, prevKv: replaced } of events) {
+              if (kv && kv.modRevision <= upTo) take(kv, type === Event_EventType.DELETE, replaced);
               watch.reached = kv?.modRevision ?? watch.reached;
             }
           } catch (error) {

@@ -64,7 +64,7 @@ const notes = computed(() => {
         >{{ t('members.hashes.compare') }}</UiButton
       >
     </div>
-    <JobProgress v-if="latest.job" :key="latest.job.id" :job="latest.job" />
+    <JobProgress v-if="maintenance.notice" :key="maintenance.notice.id" :job="maintenance.notice" />
     <UiBanner
       v-if="maintenance.verdict"
       :tone="VERDICT_TONES[maintenance.verdict.kind]"

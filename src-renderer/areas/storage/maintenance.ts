@@ -5,8 +5,9 @@ import { rolesRefusal, writeRefusal } from '../../connection/refusal';
 import { t } from '../../i18n/text';
 import { useHashComparison } from '../../members/hashes';
 import { useMaintenanceJob } from '../../jobs/maintenance-job';
+import { useNotice } from './notice';
 
-/** What the Storage tab and the palette share: the open dialog, the comparison of hashes, and why neither is possible. */
+/** What the Storage tab and the palette share: the open dialog, the job to show, the comparison of hashes, and why neither is possible. */
 export const useMaintenance = defineStore('storage.maintenance', () => {
   const connection = useConnection();
   const latest = useMaintenanceJob();
@@ -22,5 +23,5 @@ export const useMaintenance = defineStore('storage.maintenance', () => {
     return writeRefusal({ kind: 'root' }) ?? (isRunning ? t('failures.MAINTENANCE_RUNNING.what') : null);
   });
   const compareRefusal = computed(() => rolesRefusal({ kind: 'root' }));
-  return { dialog, refusal, verdict, compare, isComparing: isBusy, compareRefusal };
+  return { dialog, notice: useNotice(), refusal, verdict, compare, isComparing: isBusy, compareRefusal };
 });

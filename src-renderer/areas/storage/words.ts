@@ -1,10 +1,11 @@
-import type { Growth, MemberSpace, StorageState } from '@shared/contract/storage';
+import type { CompactionGain, Growth, MemberSpace, StorageState } from '@shared/contract/storage';
+import { freedAt } from '@shared/etcd/compaction';
 import { defragmentOrder, gainOf } from '@shared/etcd/space';
 import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { roughTime } from '../../jobs/words';
 import { namesOf } from '../../members/alarms';
-import { formatBytes, formatNumber } from '../../words/format';
+import { formatNumber, formatSpace } from '../../words/format';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -15,7 +16,7 @@ export function growthText(growth: Growth | null): string {
   const { bytesPerHour, overMs, fullInMs } = growth;
   const span = roughTime(overMs - (overMs % MINUTE_MS));
   if (bytesPerHour === 0) return t('storage.growth.none', { span });
-  const rate = t('storage.growth.rate', { rate: formatBytes(bytesPerHour), span });
+  const rate = t('storage.growth.rate', { rate: formatSpace(bytesPerHour), span });
   if (!fullInMs) return rate;
   const days = Math.floor(fullInMs / DAY_MS);
   const time = days >= 2 ? t('storage.growth.days', {}, days) : roughTime(fullInMs);
@@ -28,12 +29,21 @@ export function lossText(oldest: bigint, point: bigint): string {
   return t('storage.compact.lost', named, point - oldest === 1n ? 1 : 2);
 }
 
+/** What a compaction at `point` frees, and whether most of the history would stay. */
+export function freedText(gains: readonly CompactionGain[], point: bigint): string {
+  const { freed, left } = freedAt(gains, point);
+  return inTurn([
+    t('storage.compact.frees', { size: formatSpace(freed) }),
+    ...(left > freed ? [t('storage.compact.keepLess', { size: formatSpace(freed + left) })] : []),
+  ]);
+}
+
 /** What a defragmentation of these members releases. Less than a tenth of their size counts as little. */
 export function gainText(members: readonly MemberSpace[]): string {
   const gain = gainOf(members);
   const isLittle = 10 * gain < members.reduce((sum, { size }) => sum + size, 0);
   return inTurn([
-    t('storage.defragment.gain', { gain: formatBytes(gain) }),
+    t('storage.defragment.gain', { gain: formatSpace(gain) }),
     ...(isLittle ? [t('storage.defragment.little')] : []),
   ]);
 }

@@ -51,7 +51,7 @@ export default {
       revokeLeases: 'Revoke these leases?',
       compact: 'Compact the history?',
       defragment: 'Defragment the members?',
-      disarm: 'Disarm the alarm?',
+      disarm: 'Disarm this alarm?',
       workload: 'Start a workload?',
       playground: 'Start a playground?',
       addMember: 'Add a member?',

@@ -24,6 +24,7 @@ export default {
     hasRoom: 'The database has room again, but writes are still refused (alarm NOSPACE)',
     hasRoomText: '{space} Disarm the alarm to accept writes again.',
     compactStep: 'Discard old history. The current values stay.',
+    keepLessStep: 'That freed too little. Compact again, and keep only the current values.',
     moreSpace: {
       local:
         'Then delete keys and repeat these steps, or stop the cluster and raise its quota in “Edit settings…”.',

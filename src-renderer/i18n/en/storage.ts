@@ -62,6 +62,10 @@ export default {
     lostText:
       'The earlier values and deleted keys of that time can no longer be read or restored, and watches cannot resume from there. The current values stay. This cannot be undone.',
     namespace: 'This affects all keys of the cluster, also those outside the namespace.',
+    frees: 'This frees about {size} in each member.',
+    keepLess: 'Most of the history is newer: keep less to free up to {size}.',
+    freesAtMost: 'All history takes about {size} in each member, by the last scan.',
+    whenFull: 'The cluster is full, and its latest changes often take the most space.',
     then: 'The databases keep their size until they are defragmented.',
   },
   defragment: {
@@ -71,8 +75,8 @@ export default {
     submit: 'Defragment',
     gain: 'This releases about {gain}.',
     little: 'There is little to gain. Compact first, to turn history into free space.',
-    how: 'The members take turns, the leader last. Each does not answer during its turn, about 10 s for each GB, and must catch up before the next one begins.',
-    alone: 'The cluster does not answer meanwhile, about 10 s for each GB.',
+    how: 'The members take turns, the leader last. Each does not answer during its turn, about 10 s for each GiB, and must catch up before the next one begins.',
+    alone: 'The cluster does not answer meanwhile, about 10 s for each GiB.',
     member: 'Member',
     now: 'Now',
     after: 'Afterwards',

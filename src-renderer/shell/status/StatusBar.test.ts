@@ -163,7 +163,7 @@ test('different clusters behind one connection have no leader, figures or alarms
   ];
   const bar = show({ ...sampleMembers(), rows, leader: null, clusters });
   expect(bar.text()).toContain('different clusters');
-  expect(bar.text()).not.toMatch(/up|leader|term|rev|kB|alarm|space/i);
+  expect(bar.text()).not.toMatch(/up|leader|term|rev|KiB|alarm|space/i);
 });
 
 test('while the engine does not answer nothing is up or leads', () => {

@@ -14,14 +14,14 @@ it('a script compacts and defragments, and nothing happens without --yes', async
 
   const refused = await quorate('compact');
   expect(refused.code).toBe(2);
-  expect(refused.stderr).toMatch(/Revisions 1 to 10 will be lost.*--yes/s);
+  expect(refused.stderr).toMatch(/Revisions 1 to 10 will be lost.*frees about 8\d\d KiB.*keep less.*--yes/s);
   const compacted = await quorate('compact', '--keep', '2', '--yes', '--json');
   expect(JSON.parse(compacted.stdout)).toEqual({ oldest: '1', newest: '21', revision: '19', done: true });
   await cluster.etcdctl(['get', 'k', '--rev=19']);
   await expect(cluster.etcdctl(['get', 'k', '--rev=18'])).rejects.toThrow('compacted');
 
   const defragmented = await quorate('defrag', '--yes');
-  expect(defragmented.stderr).toMatch(/This releases about \d\.\d MB/);
-  expect(defragmented.stdout).toMatch(/^Defragmented 1 member, which released \d\.\d MB/);
+  expect(defragmented.stderr).toMatch(/This releases about [\d.]+ MiB/);
+  expect(defragmented.stdout).toMatch(/^Defragmented 1 member, which released [\d.]+ MiB/);
   expect(defragmented.code).toBe(0);
 });

@@ -103,6 +103,16 @@ describe('the dialog that changes the etcd of a cluster', () => {
     expect(wrapper.emitted('update:open')).toEqual([[false]]);
   });
 
+  it('offers to install another etcd when there is none, and then chooses that', async () => {
+    const wrapper = dialog(own.path, own, old);
+    expect(wrapper.find('etcd-installer-stub').exists()).toBe(true);
+    toolchain.value = toolchain.value && { ...toolchain.value, installs: [own, newer, old] };
+    await flushPromises();
+    expect(wrapper.get<HTMLSelectElement>('select').element.value).toBe(newer.path);
+    expect(wrapper.get('button[type=submit]').attributes('disabled')).toBeUndefined();
+    expect(wrapper.text()).toContain('Install another version…');
+  });
+
   it('has the version of the data read again when it opens', () => {
     dialog(own.path, own);
     expect(calls.lookAtData).toHaveBeenLastCalledWith({ cluster: 'c1' });

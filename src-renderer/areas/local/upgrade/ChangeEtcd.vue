@@ -15,7 +15,9 @@ import UiSelect from '../../../ui/form/UiSelect.vue';
 import { useToolchain } from '../../../toolchain/toolchain';
 import { useClusters } from '../state/clusters';
 import { useEtcdOptions } from '../../../toolchain/etcd-options';
+import EtcdInstaller from '../../../toolchain/EtcdInstaller.vue';
 import NoEtcd from '../../../toolchain/NoEtcd.vue';
+import { compareTexts } from '../../../words/format';
 import EtcdWarnings from './EtcdWarnings.vue';
 import RollingSteps from './RollingSteps.vue';
 
@@ -38,11 +40,13 @@ const form = useId();
 
 /** The user's choice; '' until then. */
 const chosen = ref('');
+const wantsInstaller = ref(false);
 const failed = shallowRef<{ readonly path: string; readonly error: unknown } | null>(null);
 watch(
   open,
   (isOpen) => {
     chosen.value = '';
+    wantsInstaller.value = false;
     failed.value = null;
     if (!isOpen) return;
     // The user may have replaced the data with a backup, and the system may have updated an etcd.
@@ -68,6 +72,20 @@ const isNew = computed(
     (cluster.rolling !== undefined ||
       !isSameEtcd(etcd.value, { path: cluster.etcdPath, version: cluster.version })),
 );
+const hasNoOther = computed(
+  () => !isNew.value && options.value.every(({ value, disabled }) => disabled || value === path.value),
+);
+const showsInstaller = computed(() => wantsInstaller.value || hasNoOther.value);
+// What was installed here is what the user wants.
+watch(
+  () => ({ all: installed.value, wasOffered: showsInstaller.value }),
+  ({ all }, before) => {
+    const added = all.find(({ value }) => usable(value) && before.all.every((each) => each.value !== value));
+    if (!added || !before.wasOffered || before.all.length === 0) return;
+    chosen.value = added.value;
+    wantsInstaller.value = false;
+  },
+);
 const rolls = computed(() => isRunning(cluster));
 const backUp = ref(true);
 /** As the engine decides it. */
@@ -79,7 +97,7 @@ const isBack = computed(
   () => !rolls.value && cluster.etcdBefore !== null && isSameEtcd(etcd.value, cluster.etcdBefore),
 );
 const submit = computed(() => {
-  const order = version.value.localeCompare(cluster.version, 'en', { numeric: true });
+  const order = compareTexts(version.value, cluster.version);
   if (!rolls.value || (isNew.value && order === 0)) return t('local.etcd.submit');
   return t(isNew.value && order < 0 ? 'local.rolling.downgrade' : 'local.rolling.upgrade');
 });
@@ -130,6 +148,13 @@ async function confirm(): Promise<void> {
         <EtcdWarnings :cluster="cluster" :version="version" :is-back="isBack" />
       </template>
     </form>
+    <div v-if="toolchain.ready" class="mt-3">
+      <div v-if="showsInstaller" class="flex flex-col gap-3 border-t border-line pt-3">
+        <p v-if="hasNoOther" class="font-medium">{{ t('local.etcd.noOther') }}</p>
+        <EtcdInstaller />
+      </div>
+      <UiButton v-else size="sm" @click="wantsInstaller = true">{{ t('local.etcd.install') }}</UiButton>
+    </div>
     <template #footer>
       <UiDialogCancel :sent="clusters.busy(`etcd ${cluster.id}`)" @leave="open = false" />
       <UiButton

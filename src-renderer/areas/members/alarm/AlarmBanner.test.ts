@@ -46,11 +46,11 @@ vi.mock('../../../members/storage', async (original) => ({
 }));
 enableAutoUnmount(afterEach);
 
-const MB = 1_000_000;
+const MIB = 2 ** 20;
 const raised = (kind: string) => `memberID:${BigInt(`0x${memberIds[1]}`)} alarm:${kind} `;
 
 function stateWith(...errors: string[]) {
-  const full = { errors, dbSize: 9 * MB, dbSizeInUse: 8 * MB, dbSizeQuota: 8 * MB };
+  const full = { errors, dbSize: 9 * MIB, dbSizeInUse: 8 * MIB, dbSizeQuota: 8 * MIB };
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, full) }));
   return sampleMembers(rows);
 }
@@ -80,10 +80,10 @@ function tell(wrapper: ReturnType<typeof show>, state: MembersState): Promise<vo
 }
 
 /** A job that this window started ends well. */
-async function finish(kind: 'compact' | 'defragment'): Promise<void> {
+async function finish(kind: 'compact' | 'defragment', revision = '1000000'): Promise<void> {
   const id = crypto.randomUUID();
   for (const state of ['running', 'done']) {
-    Object.assign(latest, { startedHere: id, job: { id, kind, status: { state } } });
+    Object.assign(latest, { startedHere: id, job: { id, kind, about: { revision }, status: { state } } });
     await flushPromises();
   }
 }
@@ -114,7 +114,7 @@ test('an alarm that came with a snapshot is of a former member, once all members
 test('a full database names the member, and each step is one button that says when it is done', async () => {
   const wrapper = show(raised('NOSPACE'));
   expect(wrapper.get('[role="alert"]').text()).toContain('The database of n2 has reached its quota');
-  expect(wrapper.text()).toContain('8.0 MB of');
+  expect(wrapper.text()).toContain('8 MiB of');
   expect(wrapper.text()).toContain('Then delete keys and repeat these steps, or');
   const buttons = wrapper.findAll('button');
   expect(buttons.map((each) => each.text())).toEqual(['Compact…', 'Defragment…', 'Disarm alarms']);
@@ -137,6 +137,15 @@ test('a full database names the member, and each step is one button that says wh
   await flushPromises();
   const alarm = { memberId: memberIds[1], kind: 'nospace' };
   expect(fakeEngine.members.disarm).toHaveBeenCalledWith({ connection: ref, clusterId, alarm }, {});
+});
+
+test('a compaction that kept history and freed too little is not done, and leads to keeping less', async () => {
+  const wrapper = show(raised('NOSPACE'));
+  await finish('compact', '2');
+  expect(wrapper.get('li').text()).toContain('keep only the current values');
+  expect(wrapper.text()).not.toContain('Done');
+  await finish('compact');
+  expect(wrapper.get('li').text()).toMatch(/^Discard old history.*Done/s);
 });
 
 test('the steps name the members that no endpoint leads to, which need their space back as well', async () => {
@@ -200,8 +209,8 @@ test.each([1, 2])(
         status: sampleStatus(index, {
           errors: [raised('NOSPACE')],
           isLearner: index === 1,
-          dbSize: 9 * MB,
-          dbSizeQuota: 8 * MB,
+          dbSize: 9 * MIB,
+          dbSizeQuota: 8 * MIB,
         }),
       }),
     );
@@ -284,7 +293,7 @@ test('a long name does not fill the banner', async () => {
 test('once there is room, only disarming is offered, also after a step in the banner', async () => {
   const wrapper = show(raised('NOSPACE'));
   await finish('compact');
-  const roomy = { errors: [raised('NOSPACE')], dbSize: 9 * MB, dbSizeQuota: 100 * MB };
+  const roomy = { errors: [raised('NOSPACE')], dbSize: 9 * MIB, dbSizeQuota: 100 * MIB };
   const rows = [0, 1, 2].map((index) => sampleRow(index, { status: sampleStatus(index, roomy) }));
   await tell(wrapper, { ...sampleMembers(rows), list: sampleList('n1', 'n2', 'n3') });
   expect(wrapper.findAll('button').map((each) => each.text())).toEqual(['Disarm alarms']);
@@ -292,9 +301,9 @@ test('once there is room, only disarming is offered, also after a step in the ba
   expect(wrapper.get('button').text()).toBe('Compact…');
 });
 
-/** n2 has raised NOSPACE. Each member has 3 MB, and the quota at its place. */
+/** n2 has raised NOSPACE. Each member has 3 MiB, and the quota at its place. */
 function withQuotas(...quotas: MemberStatus['dbSizeQuota'][]) {
-  const used = { errors: [raised('NOSPACE')], dbSize: 3 * MB, dbSizeInUse: 3 * MB };
+  const used = { errors: [raised('NOSPACE')], dbSize: 3 * MIB, dbSizeInUse: 3 * MIB };
   const rows = quotas.map((dbSizeQuota, at) =>
     sampleRow(at, { status: sampleStatus(at, { ...used, dbSizeQuota }) }),
   );
@@ -307,11 +316,11 @@ test('each member is measured by its own quota', async () => {
     await tell(wrapper, withQuotas(...quotas));
     return wrapper.text();
   };
-  expect(await textWith(100 * MB, 2 * MB, 100 * MB)).toMatch(/n2 has reached.*3\.0 MB of 2\.0 MB in use/);
-  expect(await textWith(100 * MB, null, 100 * MB)).toContain('n2 has reached');
-  expect(await textWith(-1, -1, -1)).toMatch(/has room again.*3\.0 MB in use/);
+  expect(await textWith(100 * MIB, 2 * MIB, 100 * MIB)).toMatch(/n2 has reached.*3 MiB of 2 MiB in use/);
+  expect(await textWith(100 * MIB, null, 100 * MIB)).toContain('n2 has reached');
+  expect(await textWith(-1, -1, -1)).toMatch(/has room again.*3 MiB in use/);
   // n2 does not answer, and the quota of n1 says nothing about it.
-  expect(await textWith(100 * MB)).toMatch(/n2 has reached.*stay\.\s*3\.0 MB in use/);
+  expect(await textWith(100 * MIB)).toMatch(/n2 has reached.*stay\.\s*3 MiB in use/);
 });
 
 test('a joining node needs no step, and a promoted one is not called a learner', async () => {
@@ -325,9 +334,9 @@ test('a joining node needs no step, and a promoted one is not called a learner',
     await tell(wrapper, { ...withQuotas(quota, quota), list });
     return wrapper.text();
   };
-  expect(await textWith(100 * MB, 'voter')).toContain('has room again');
-  expect(await textWith(2 * MB, 'voter')).not.toContain('n3');
-  expect(await textWith(2 * MB, null)).toContain('Promote and defragment n3');
+  expect(await textWith(100 * MIB, 'voter')).toContain('has room again');
+  expect(await textWith(2 * MIB, 'voter')).not.toContain('n3');
+  expect(await textWith(2 * MIB, null)).toContain('Promote and defragment n3');
   await tell(wrapper, { ...stateWith(raised('NOSPACE')), list });
   expect(wrapper.text()).not.toContain('Promote');
 });

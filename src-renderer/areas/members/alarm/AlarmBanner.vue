@@ -20,7 +20,7 @@ import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
-import { formatBytes } from '../../../words/format';
+import { formatSpace } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
 import { useTakenSteps } from './taken-steps';
 
@@ -115,16 +115,23 @@ const hasRoom = computed(() => {
 const space = computed(() => {
   const fullest = fullestOf(spaces.value);
   if (!fullest) return '';
-  const inUse = formatBytes(fullest.inUse);
+  const inUse = formatSpace(fullest.inUse);
   // The quota of another member would contradict the alarm.
   const isOfSilent = noSpace.value.some(({ alarm }) =>
     silent.value.some((each) => each.memberId === alarm.memberId),
   );
   if (!hasKnownQuota(fullest) || isOfSilent) return t('members.alarm.inUse', { inUse });
-  return t('members.alarm.inUseOf', { inUse, quota: formatBytes(fullest.quota) });
+  return t('members.alarm.inUseOf', { inUse, quota: formatSpace(fullest.quota) });
 });
+/** A compaction that kept history, and left a database more than half full, has not done its part. */
+const freedTooLittle = computed(
+  () =>
+    taken.has('compact') &&
+    steps.keptHistory &&
+    spaces.value.some((each) => 2 * each.inUse > (hasKnownQuota(each) ? each.quota : each.size)),
+);
 const gain = computed(() =>
-  t('storage.defragment.gain', { gain: formatBytes(gainOf(defragmentOrder(spaces.value))) }),
+  t('storage.defragment.gain', { gain: formatSpace(gainOf(defragmentOrder(spaces.value))) }),
 );
 
 const asksToDisarm = ref(false);
@@ -206,7 +213,11 @@ function disarm({ isConfirmed = false } = {}): void {
       <ol
         class="-mx-1 mt-0.5 flex max-h-[calc(var(--window-height)*0.3)] flex-col gap-1.5 overflow-y-auto p-1"
       >
-        <AlarmStep :text="t('members.alarm.compactStep')" :detail="space" :is-taken="taken.has('compact')">
+        <AlarmStep
+          :text="t(freedTooLittle ? 'members.alarm.keepLessStep' : 'members.alarm.compactStep')"
+          :detail="space"
+          :is-taken="taken.has('compact') && !freedTooLittle"
+        >
           <UiButton
             size="sm"
             :busy="latest.runs('compact')"

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
-import { computed, reactive, watch } from 'vue';
+import { computed, reactive, ref, watch } from 'vue';
 import { useConnection } from '../../../connection/current';
-import { alarmsOf } from '../../../members/alarms';
+import { lacksSpace } from '../../../members/alarms';
 import { useMembers } from '../../../members/members';
 import { useMaintenanceJob } from '../../../jobs/maintenance-job';
 
@@ -12,11 +12,13 @@ import { useMaintenanceJob } from '../../../jobs/maintenance-job';
 export const useTakenSteps = defineStore('members.takenSteps', () => {
   const [connection, members] = [useConnection(), useMembers()];
   const taken = reactive(new Set<'compact' | 'defragment'>());
+  /** Whether the compaction among them left past revisions. */
+  const keptHistory = ref(false);
   /** Only a member that answers can show that the alarm has ended; during its defragmentation it does not answer. */
   const hasEnded = computed(
     () =>
       members.state?.rows.some(({ status, failure }) => status && !failure) === true &&
-      alarmsOf(members.state).every(({ alarm }) => alarm.kind !== 'nospace'),
+      !lacksSpace(members.state),
   );
   /** The cluster that answered last. Its ID is not enough, because two plain etcds have the same one. */
   const cluster = computed<readonly string[] | undefined>((last) => {
@@ -43,8 +45,10 @@ export const useTakenSteps = defineStore('members.takenSteps', () => {
     (kind) => {
       // A defragmentation releases only what was compacted before it.
       if (kind === 'compact') taken.clear();
+      if (kind && latest.job?.kind === 'compact')
+        keptHistory.value = BigInt(latest.job.about.revision) < reached.value.revision;
       if (kind) taken.add(kind);
     },
   );
-  return { taken, subject };
+  return { taken, keptHistory, subject };
 });

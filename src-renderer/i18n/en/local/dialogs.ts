@@ -62,6 +62,8 @@ export default {
     title: 'Change the etcd of {name}',
     text: 'Its nodes use it from their next start; their data is kept. You can go back until they have run with it.',
     previous: 'used before',
+    noOther: 'No other etcd is installed. Install the one that you want first.',
+    install: 'Install another version…',
     submit: 'Change',
     done: '{name} uses etcd {version} from its next start',
     advised: 'First to {first} or a later patch, if you can',
