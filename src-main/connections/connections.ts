@@ -19,7 +19,7 @@ export interface LocalConnections {
 
 type Remotes = Pick<
   RemoteConnections,
-  'has' | 'isSnapshot' | 'state' | 'client' | 'members' | 'spec' | 'shell'
+  'has' | 'isSnapshot' | 'originOf' | 'state' | 'client' | 'members' | 'spec' | 'shell'
 >;
 
 /** Everything that a window can connect to, local or remote. NOT_FOUND when a connection does not exist. */
@@ -47,6 +47,11 @@ export class Connections {
   /** Whether it is a snapshot file, which has keys and their history, but no running members. */
   isSnapshot(ref: ConnectionRef): boolean {
     return ref.kind === 'remote' && this.#remote.isSnapshot(ref.id);
+  }
+
+  /** The saved connection that an unsaved one was opened like; any other is its own origin. */
+  originOf(ref: ConnectionRef): ConnectionRef {
+    return ref.kind === 'local' ? ref : { ...ref, id: this.#remote.originOf(ref.id) };
   }
 
   /** The connection that a snapshot is a backup of; null when that is not known, and for any other connection. */

@@ -187,6 +187,34 @@ it('what has too few samples, or was watched too briefly, is left out and not ca
   expect(skipOf('hashes', {})).toBe('onRequest');
 });
 
+const evidenceOf = (check: CheckId, trouble: Trouble) =>
+  judge(factsOf(trouble)).findings.find((each) => each.check === check)?.evidence ?? [];
+
+it.each<[CheckId, string, Trouble]>([
+  ['log-sync', 'overAdvisedSinceStart', { before: [syncs(1000, 0.05)] }],
+  ['failed-calls', 'fewFailedCalls', { between: [calls('OK', 100), calls('Unavailable', 5)] }],
+  ['slow-watchers', 'catchingUp', { between: [slowWatcher] }],
+  ['apply', 'burst', { earlier: {}, status: unapplied(2000) }],
+])('the check %s says why a figure over its limit passes', (check, kind, trouble) => {
+  expect(evidenceOf(check, trouble).at(-1)).toMatchObject({ level: 'ok', kind });
+});
+
+it.each([
+  [100, 3, 97],
+  [100, 90, undefined],
+  [81, 79, undefined],
+  [200, 120, undefined],
+  [50, 3, undefined],
+])('of a quota of 100, a file of %d with %d in use needs only %s freed', (size, inUse, free) => {
+  expect(evidenceOf('quota', { space: { size, inUse, quota: 100 } })[0]?.freeBytes).toBe(free);
+});
+
+it('a full database has no forecast', () => {
+  expect(skipOf('growth', { space: { ...growing(0), size: 2 ** 31 } })).toBe('full');
+  const status = { errors: ['memberID:10 alarm:NOSPACE '] };
+  expect(skipOf('growth', { space: growing(1), status })).toBe('full');
+});
+
 it('without metrics, each check that needs them is unknown', () => {
   const failure = { code: 'DEADLINE_EXCEEDED', data: { endpoint: '', afterMs: 1 } } as const;
   const found = troublesOf({ more: { metrics: { failure } } });

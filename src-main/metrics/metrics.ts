@@ -10,15 +10,15 @@ export class Metrics implements Disposable {
 
   /** `addressesOf` gives the addresses that a remote connection names for metrics. */
   constructor(
-    connections: Pick<Connections, 'client' | 'members'>,
+    connections: Pick<Connections, 'client' | 'members' | 'originOf'>,
     addressesOf: (id: string) => readonly string[] | undefined = () => [],
   ) {
-    const make = (connection: ConnectionRef) =>
+    const make = (connection: ConnectionRef): Scraper =>
       new Scraper({
         client: () => connections.client(connection),
         members: () => connections.members(connection),
         addresses: () => (connection.kind === 'local' ? [] : (addressesOf(connection.id) ?? [])),
-      });
+      }, this.#scrapers.find(connections.originOf(connection)));
     this.#scrapers = new PerConnection(make, Infinity);
   }
 

@@ -45,10 +45,12 @@ export class Scraper implements Disposable {
   readonly #round = new LiveValue<Round>({ at: 0, clusterId: null, members: [] });
   readonly #ended = new AbortController();
   /** By member ID. */
-  #kept = new Map<string | null, readonly Scrape[]>();
+  #kept: ReadonlyMap<string | null, readonly Scrape[]>;
   #running: Promise<Round> | null = null;
 
-  constructor(source: ScrapeSource) {
+  /** It begins with the earlier scrapes of `origin`, which scrapes the same members. */
+  constructor(source: ScrapeSource, origin: Scraper | null = null) {
+    this.#kept = origin ? origin.#kept : new Map();
     this.#source = source;
     setMaxListeners(0, this.#ended.signal);
   }

@@ -33,7 +33,10 @@ export class Gauge implements Disposable {
   /** The members that answered when the metrics were last read. One that comes back may have another quota. */
   #scraped = { of: '', at: -Infinity, done: Promise.resolve() };
 
-  constructor(private readonly sources: Sources) {}
+  /** It begins with the sizes that `origin` has seen, which measures the same members. */
+  constructor(private readonly sources: Sources, origin: Gauge | null) {
+    for (const [member, trend] of origin ? origin.#trends : []) this.#trends.set(member, trend.copy());
+  }
 
   /** Asks the members now. */
   async current(): Promise<StorageState> {

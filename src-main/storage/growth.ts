@@ -17,6 +17,12 @@ export class SizeTrend {
     this.#samples = [...this.#samples.filter((each) => at - each.at <= HOUR_MS), { at, size }];
   }
 
+  copy(): SizeTrend {
+    const copy = new SizeTrend();
+    copy.#samples = [...this.#samples];
+    return copy;
+  }
+
   /** The slope of the least-squares line, and when it reaches the quota. null for less than a minute of samples. */
   growth(quota: number | null): Growth | null {
     const samples = this.#samples;

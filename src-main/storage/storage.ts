@@ -22,7 +22,7 @@ import { compareHashes } from './hashes';
 import type { Target } from './target';
 
 interface Needs {
-  readonly connections: Pick<Connections, 'client' | 'members'>;
+  readonly connections: Pick<Connections, 'client' | 'members' | 'originOf'>;
   readonly clusters: { readonly state: Live<{ readonly clusters: readonly Cluster[] }> };
   readonly metrics: Pick<Metrics, 'read'>;
   readonly usage: Pick<UsageSummaries, 'latest'>;
@@ -33,7 +33,7 @@ interface Needs {
 
 /** The space of the members' databases, and the jobs that maintain them. */
 export class Storage implements Disposable {
-  readonly #gauges = new PerConnection((connection) => this.#gaugeOf(connection), Infinity);
+  readonly #gauges: PerConnection<Gauge> = new PerConnection((connection) => this.#gaugeOf(connection), Infinity);
 
   constructor(private readonly needs: Needs) {}
 
@@ -146,6 +146,6 @@ export class Storage implements Disposable {
       metrics: () => metrics.read(connection),
       configured,
       log,
-    });
+    }, this.#gauges.find(connections.originOf(connection)));
   }
 }

@@ -60,6 +60,7 @@ const evidenceKind = v.picklist([
   ...(['supported', 'ended', 'bypass', 'onThisMachine', 'encrypted', 'plain', 'plainPeers'] as const),
   ...(['unverified', 'authOn', 'authOff', 'clientCertificates', 'noWideRole', 'wideRole'] as const),
   ...(['unusedWideRole', 'ownRolesOnly', 'untold'] as const),
+  ...(['overAdvisedSinceStart', 'fewFailedCalls', 'catchingUp', 'burst'] as const),
 ]);
 
 /** One observation. `kind` says what was seen, and the other fields are its figures. None holds a key's value or a secret. */
@@ -75,6 +76,8 @@ const evidence = v.object({
   total: v.exactOptional(v.number()),
   bytes: v.exactOptional(v.number()),
   totalBytes: v.exactOptional(v.number()),
+  /** What a defragmentation would free; set where that is the remedy. */
+  freeBytes: v.exactOptional(v.number()),
   /** From 0 to 1. */
   share: v.exactOptional(v.number()),
   ms: v.exactOptional(v.number()),
@@ -94,7 +97,7 @@ const finding = v.object({ check: checkId, level, evidence: v.array(evidence) })
 export type Finding = v.InferOutput<typeof finding>;
 
 const skipReason = v.picklist([
-  ...(['onRequest', 'noScan', 'fewSamples', 'tooShort', 'oneMember'] as const),
+  ...(['onRequest', 'noScan', 'fewSamples', 'tooShort', 'oneMember', 'full'] as const),
   ...(['noTls', 'noAuth', 'basicMetrics', 'oldEtcd', 'notReported'] as const),
 ]);
 export type SkipReason = v.InferOutput<typeof skipReason>;

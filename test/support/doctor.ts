@@ -1,5 +1,5 @@
 import type { ConnectionSpec } from '@shared/contract/connections';
-import type { HealthReport } from '@shared/contract/doctor';
+import type { CheckId, Evidence, HealthReport } from '@shared/contract/doctor';
 import { openConnection } from './access';
 
 /** An engine for one test, with a connection whose health it checks. */
@@ -12,4 +12,14 @@ export async function openDoctor(spec: Pick<ConnectionSpec, 'endpoints'> & Parti
 /** The level of each check that is not good. */
 export function troublesIn({ findings }: Pick<HealthReport, 'findings'>): Record<string, string> {
   return Object.fromEntries(findings.flatMap(({ check, level }) => (level === 'ok' ? [] : [[check, level]])));
+}
+
+/** The troubles without that of the version, since the tests' etcd may be one that lacks a fix. */
+export function besidesVersion(troubles: Record<string, string>): Record<string, string> {
+  return Object.fromEntries(Object.entries(troubles).filter(([check]) => check !== 'support'));
+}
+
+/** None for a check that was left out. */
+export function evidenceOf({ findings }: HealthReport, of: CheckId): Evidence[] {
+  return findings.flatMap(({ check, evidence }) => (check === of ? evidence : []));
 }

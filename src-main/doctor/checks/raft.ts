@@ -31,7 +31,8 @@ export const apply: Check = (facts) =>
     const count = gapOf(status);
     // A burst of writes passes.
     const lasting = count >= UNAPPLIED.critical ? count : Math.min(count, gapOf(earlier ?? status));
-    return seen(levelAt(lasting, UNAPPLIED.warning, UNAPPLIED.critical), 'unapplied', { member, count });
+    const level = levelAt(lasting, UNAPPLIED.warning, UNAPPLIED.critical);
+    return seen(level, level === 'ok' && count >= UNAPPLIED.warning ? 'burst' : 'unapplied', { member, count });
   });
 
 export const elections: Check = (facts) =>

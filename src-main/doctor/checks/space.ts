@@ -1,5 +1,6 @@
 import { toText } from '@shared/bytes';
 import type { Evidence } from '@shared/contract/doctor';
+import { raisedAlarms } from '@shared/contract/members';
 import type { MemberSpace } from '@shared/contract/storage';
 import { LIMITS } from '@shared/etcd/limits';
 import { truncated } from '../../base/bytes/truncate';
@@ -8,6 +9,8 @@ import { answered, type Check, eachStatus, levelAt, seen } from './check';
 
 /** The gain from which etcd's mixin advises a defragmentation, if it is also over half of the file. Bytes. */
 const WORTH_FREEING = 100 * 2 ** 20;
+/** With a smaller share of the file free, a defragmentation alone would not help for long. */
+const MUCH_FREE = 0.25;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** As in etcd's mixin. */
@@ -28,12 +31,15 @@ function eachSpace(
 }
 
 export const quota: Check = (facts) =>
-  eachSpace(facts, ({ size: bytes, quota: totalBytes, quotaSource }, member) => {
+  eachSpace(facts, ({ size: bytes, inUse, quota: totalBytes, quotaSource }, member) => {
     if (quotaSource === 'off') return seen('ok', 'noQuota', { member, bytes });
     if (totalBytes === null) return seen('unknown', 'quotaUnknown', { member, bytes });
     const share = bytes / totalBytes;
     const level = levelAt(share, LIMITS.quota.warning, LIMITS.quota.critical);
-    const figures = { member, bytes, totalBytes, share };
+    const freeBytes = bytes - inUse;
+    const needsDefragmenting =
+      level !== 'ok' && freeBytes / bytes >= MUCH_FREE && inUse / totalBytes < LIMITS.quota.warning;
+    const figures = { member, bytes, totalBytes, share, ...(needsDefragmenting && { freeBytes }) };
     // The real quota may be smaller than etcd's default.
     if (quotaSource === 'assumed')
       return seen(level === 'ok' ? 'unknown' : 'warning', 'assumedQuota', figures);
@@ -49,7 +55,11 @@ export const freeSpace: Check = (facts) =>
   });
 
 export const growth: Check = (facts) => {
-  const { spaces } = facts;
+  const { spaces, members } = facts;
+  const isFull =
+    raisedAlarms(members.flatMap(({ status }) => status ?? [])).some(({ kind }) => kind === 'nospace') ||
+    spaces.some(({ size, quota: limit }) => limit !== null && size >= limit);
+  if (isFull) return 'full';
   if (spaces.length > 0 && spaces.every((space) => space.growth === null)) return 'tooShort';
   return eachSpace(facts, ({ growth: trend }, member) => {
     if (!trend) return [];

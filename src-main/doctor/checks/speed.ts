@@ -22,16 +22,15 @@ function latency(member: string, found: Quantile, limits: Limits, spanMs: number
   const figures = { member, ms: value * 1000, count, ...(spanMs !== null && { spanMs }) };
   if (kind === null) return seen('ok', spanMs === null ? 'latencySinceStart' : 'latency', figures);
   const otherMs = (limits[kind] ?? 0) * 1000;
+  // It may be about a slow minute long ago, so only an alert counts.
+  if (kind === 'advised' && spanMs === null) return seen('ok', 'overAdvisedSinceStart', { ...figures, otherMs });
   return seen(levelOf(value, limits), spanMs === null ? 'overLimitSinceStart' : 'overLimit', {
     ...figures,
     otherMs,
   });
 }
 
-/**
- * Judges the recent percentile by all limits. Where that has too few samples, it judges the one since the member started, but
- * only by the alerts: it may be about a slow minute long ago.
- */
+/** Judges the recent percentile. Where that has too few samples, it judges the one since the member started. */
 function percentile(
   { member, latest, recent }: Scrapes,
   limits: Limits,
@@ -43,7 +42,7 @@ function percentile(
     return [latency(member, now, limits, latest.at - recent.at)];
   const ever = since(null);
   if (!ever || ever.samples < minSamples) return 'fewSamples';
-  return [latency(member, ever, { ...limits, advised: Infinity }, null)];
+  return [latency(member, ever, limits, null)];
 }
 
 function disk(name: HistogramName, limits: Limits): Check {
@@ -83,8 +82,11 @@ export const failedCalls: Check = (facts) =>
     const calls = recent && callsBetween(recent, latest);
     if (!recent || !calls || calls.all < MIN_SAMPLES.calls) return 'fewSamples';
     const { failed: count, all: total } = calls;
-    const level = count < MIN_FAILED ? 'ok' : levelOf(count / total, LIMITS.failedCalls);
-    return [seen(level, 'failedCalls', { member, count, total, spanMs: latest.at - recent.at })];
+    const level = levelOf(count / total, LIMITS.failedCalls);
+    const figures = { member, count, total, spanMs: latest.at - recent.at };
+    return [
+      level !== 'ok' && count < MIN_FAILED ? seen('ok', 'fewFailedCalls', figures) : seen(level, 'failedCalls', figures),
+    ];
   });
 
 export const failedProposals: Check = (facts) =>
@@ -103,6 +105,7 @@ export const slowWatchers: Check = (facts) =>
     const count = slowAt(latest);
     if (count === null) return 'notReported';
     const lasts = count > 0 && (slowAt(earlier.at(-1) ?? latest) ?? 0) > 0;
+    if (count > 0 && !lasts) return [seen('ok', 'catchingUp', { member, count })];
     return [seen(lasts ? 'warning' : 'ok', 'slowWatchers', { member, count })];
   });
 

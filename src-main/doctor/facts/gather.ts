@@ -19,7 +19,7 @@ import { refuseWithoutSecrets, sampleMembers } from './samples';
 import { certificatesOf, exposedUrls, gateAt } from './security';
 
 export interface Sources {
-  readonly connections: Pick<Connections, 'client' | 'members' | 'specOfAll'>;
+  readonly connections: Pick<Connections, 'client' | 'members' | 'specOfAll' | 'originOf'>;
   readonly remotes: Pick<RemoteConnections, 'recordOf'>;
   readonly clusters: Pick<LocalClusters, 'state'>;
   readonly metrics: Pick<Metrics, 'read'>;
@@ -99,7 +99,7 @@ export async function gather(sources: Sources, request: Request, signal: AbortSi
       hashes: request.hashes
         ? await askCluster((asking) => storage.compareHashes(connection, asking), HASHES_MS)
         : 'not-wanted',
-      usage: usage.latest(connection).value,
+      usage: usage.latest(connection).value ?? usage.latest(connections.originOf(connection)).value,
     };
   } finally {
     void space.dispose();

@@ -52,8 +52,8 @@ function save(): void {
     </ul>
     <UiDisclosure
       v-if="words.passed.length > 0"
-      :label="t('doctor.summary.ok', {}, words.passed.length)"
       v-model:open="showsPassed"
+      :label="t('doctor.summary.ok', {}, words.passed.length)"
     >
       <dl class="grid grid-cols-[minmax(0,15rem)_minmax(0,1fr)] gap-x-4 gap-y-1.5 select-text">
         <template v-for="entry in words.passed" :key="entry.id">

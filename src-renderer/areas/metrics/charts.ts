@@ -1,7 +1,7 @@
 import type { ChartedMember, ChartName, Figure } from '@shared/contract/metrics';
 import { LIMITS, type Limits } from '@shared/etcd/limits';
 import { t, type TextKey } from '../../i18n/text';
-import { formatAmount, formatBytes, formatMs, formatQuota } from '../../words/format';
+import { formatAmount, formatBytes, formatMs, formatSpace } from '../../words/format';
 
 /** What a chart draws for each member. */
 export interface Chart {
@@ -9,6 +9,8 @@ export interface Chart {
   /** A second, dashed line, and the text that tells both figures. */
   readonly second?: { readonly figure: Figure; readonly text: TextKey };
   readonly format: (value: number) => string;
+  /** Whether `format` counts in powers of 1024, which the ticks then follow. */
+  readonly isBinary?: boolean;
   readonly limits?: Limits;
   /** The top of the axis while all figures are lower. Without it, the axis is logarithmic and shows every limit. */
   readonly least?: number;
@@ -58,7 +60,8 @@ export const charts: Readonly<Record<ChartName, Chart>> = {
   size: {
     figure: 'size',
     second: { figure: 'sizeInUse', text: 'metrics.both.size' },
-    format: bytes,
+    format: (value) => formatSpace(Math.round(value)),
+    isBinary: true,
     least: 1000,
   },
   memory: { figure: 'memory', format: bytes, least: 1000 },
@@ -77,7 +80,7 @@ export function limitLinesOf(name: ChartName, members: readonly ChartedMember[])
         label: t('metrics.limit.warning', { value: formatShare(warning) }),
         isCritical: false,
       },
-      { value: quota, label: t('metrics.quota', { value: formatQuota(quota) }), isCritical: true },
+      { value: quota, label: t('metrics.quota', { value: formatSpace(quota) }), isCritical: true },
     ];
   }
   return (['advised', 'warning', 'critical'] as const).flatMap((kind) => {

@@ -29,6 +29,7 @@ interface Setup {
 
 /** The bottom of a logarithmic axis. Seconds. */
 const LOG_FROM = 0.0001;
+const POWERS_OF_TWO = Array.from({ length: 44 }, (_, power) => 2 ** power);
 
 /** The options of a plot, in the colours that the theme has now. */
 export function plotOptions({
@@ -60,7 +61,8 @@ export function plotOptions({
       x: { range: () => [scene().from, scene().to] },
       y:
         least === undefined
-          ? { distr: 3, range: (_, __, max) => [LOG_FROM, top(max) * 3] }
+          ? // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- uPlot has the enum only as a type. 3 is logarithmic.
+            { distr: 3, range: (_, __, max) => [LOG_FROM, top(max) * 3] }
           : { range: (_, __, max) => [0, top(max) * 1.15] },
     },
     axes: [
@@ -79,6 +81,7 @@ export function plotOptions({
           splits: (_, __, ___, max) => powersOfTen(max),
           filter: (_, all) => all,
         }),
+        ...(chart.isBinary && { incrs: POWERS_OF_TWO }),
         values: (_, values) => values.map(chart.format),
       },
     ],
@@ -113,7 +116,8 @@ function drawScene(plot: uPlot, { from, limits, marks }: Scene, px: number): voi
     ctx.lineTo(x2, y2);
     ctx.stroke();
   };
-  const [leader, danger, warn] = [
+  const [surface, leader, danger, warn] = [
+    colourNow('var(--surface)'),
     colourNow('var(--leader-line)'),
     colourNow('var(--danger)'),
     colourNow('var(--warn)'),
@@ -126,14 +130,21 @@ function drawScene(plot: uPlot, { from, limits, marks }: Scene, px: number): voi
   }
   ctx.font = fontOf(10 * px);
   ctx.textAlign = 'left';
-  for (const { value, label, isCritical } of limits) {
-    const y = plot.valToPos(value, 'y', true);
-    if (y < top) continue;
-    line(isCritical ? danger : warn, 5, [left, y, left + width, y]);
+  ctx.textBaseline = 'middle';
+  const shown = limits
+    .map((limit) => ({ ...limit, y: plot.valToPos(limit.value, 'y', true), colour: limit.isCritical ? danger : warn }))
+    .filter(({ y }) => y >= top);
+  for (const { y, colour } of shown) line(colour, 5, [left, y, left + width, y]);
+  // Each label covers the lines behind it.
+  const [tall, margin] = [12 * px, 4 * px];
+  for (const { y, colour, label, isCritical } of shown) {
     // A critical limit lies close above another.
-    const isOver = isCritical || y > top + height - 14 * px;
-    ctx.textBaseline = isOver ? 'bottom' : 'top';
-    ctx.fillText(label, left + 4 * px, y + (isOver ? -1 : 3) * px);
+    const isOver = isCritical || y + px + tall > top + height;
+    const labelTop = isOver ? y - px - tall : y + px;
+    ctx.fillStyle = surface;
+    ctx.fillRect(left, labelTop, ctx.measureText(label).width + 2 * margin, tall);
+    ctx.fillStyle = colour;
+    ctx.fillText(label, left + margin, labelTop + tall / 2);
   }
   ctx.restore();
 }

@@ -22,7 +22,8 @@ export function verdictText(chart: ChartName, verdict: Verdict): string {
 
 function keyOf(chart: ChartName, { level, value }: Judged): TextKey {
   const state = level === 'ok' ? 'ok' : 'over';
-  if (chart === 'memory' || chart === 'cpu') return 'metrics.verdict.highest';
+  if (chart === 'memory' || chart === 'cpu') return `metrics.verdict.${chart}`;
+  if (chart === 'size' && value >= 1) return 'metrics.verdict.size.full';
   if (chart === 'logSync' || chart === 'commit')
     return `metrics.verdict.disk.${level === 'advised' ? level : state}`;
   if ((chart === 'proposals' || chart === 'requests') && value === 0) return `metrics.verdict.${chart}.zero`;

@@ -18,6 +18,8 @@ export default {
   versions: 'etcd {versions}',
   theCommand: 'the command',
   percent: '{n} %',
+  freeInFile: 'About {size} of that is free inside the file.',
+  defragmentFirst: 'Defragment the members, one at a time. That alone makes enough room.',
 
   level: { critical: 'Critical', warning: 'Warning', unknown: 'Could not check', ok: 'Good' },
   summary: {
@@ -33,6 +35,7 @@ export default {
     fewSamples: 'There are too few samples to judge.',
     tooShort: 'The cluster has not been watched for long enough.',
     oneMember: 'The cluster has only one member.',
+    full: 'The database is full already, or its NOSPACE alarm is still raised.',
     noTls: 'The connection uses no TLS.',
     noAuth: 'Authentication is off.',
     basicMetrics: 'etcd measures this only with --metrics=extensive.',
@@ -114,6 +117,7 @@ export default {
     behind:
       '{member} is {n} entry behind, and was behind a second earlier. | {member} is {n} entries behind, and was behind a second earlier.',
     unapplied: '{member} has {n} entry to apply. | {member} has {n} entries to apply.',
+    burst: '{member} has {n} entries to apply. That passes as a burst: a second earlier it kept up.',
     elections: '{member} saw {n} change of leader in {span}. | {member} saw {n} changes of leader in {span}.',
     peers: '{member} reaches {n} of {total} peers.',
     peersMissing: '{member} has no link to {names}.',
@@ -127,8 +131,8 @@ export default {
     reads: '{member}: {time} through the quorum, {otherTime} from its own store.',
     serializableFails: '{member} cannot read from its own store. {failure}',
     linearizableFails: '{member} cannot read through the quorum. {failure}',
-    quota: '{member} uses {share} of its quota: {used} of {quota}.',
-    assumedQuota: '{member} does not tell its quota. {used} is {share} of etcd’s default, {quota}.',
+    quota: '{member} uses {share} of its quota: {size} of {totalSize}.',
+    assumedQuota: '{member} does not tell its quota. {size} is {share} of etcd’s default, {totalSize}.',
     noQuota: '{member} holds {size}, and has no quota.',
     quotaUnknown: '{member} holds {size}, and does not tell its quota.',
     free: '{member} would free about {size} of {totalSize}.',
@@ -149,6 +153,11 @@ export default {
     overLimit: '{member}: p99 is {time}, of {n} samples in {span}. The limit is {otherTime}.',
     overLimitSinceStart:
       '{member}: p99 is {time}, of {n} samples since it started. The limit is {otherTime}.',
+    overAdvisedSinceStart:
+      '{member}: p99 is {time}, of {n} samples since it started. That is over the advised {otherTime}, but may be long past: there are too few recent samples to tell.',
+    fewFailedCalls: '{member}: {n} of {total} calls failed in {span}. So few pass, since any restart or election fails some.',
+    catchingUp:
+      '{member} has {n} watcher that is behind. That passes, since none was at the reading before. | {member} has {n} watchers that are behind. That passes, since none was at the reading before.',
     failedCalls: '{member}: {n} of {total} calls failed in {span}.',
     failedProposals: '{member}: {n} proposal failed in {span}. | {member}: {n} proposals failed in {span}.',
     slowWatchers: '{member} has {n} watcher that is behind. | {member} has {n} watchers that are behind.',

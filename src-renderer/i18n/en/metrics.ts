@@ -67,9 +67,11 @@ export default {
     },
     size: {
       ok: 'Enough room. The fullest is {member} with {value} of its quota.',
-      over: '{member} uses {value} of its quota. Compact and defragment before writes stop.',
+      over: '{member} uses {value} of its quota. Make room in the Storage tab.',
+      full: '{member} is full, at {value} of its quota. etcd refuses writes until you make room in the Storage tab.',
     },
-    highest: '{member} uses the most: {value}. etcd sets no limit.',
+    memory: '{member} uses the most: {value}. etcd sets no limit.',
+    cpu: 'On average, {member} used the most: {value}. Below are the latest figures. etcd sets no limit.',
   },
   marks: {
     title: 'Elections and faults',

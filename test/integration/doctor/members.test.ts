@@ -1,12 +1,10 @@
 import { expect, it } from 'vitest';
-import { openDoctor, troublesIn } from '../../support/doctor';
+import { besidesVersion, openDoctor, troublesIn } from '../../support/doctor';
 import { startCluster } from '../../support/etcd/etcd';
 import { planLearner } from '../../support/etcd/learner';
 import { forTest } from '../../support/for-test';
 import { until } from '../../support/until';
 
-/** The tests' etcd may be one that lacks a fix. */
-const besidesVersion = ({ support: _, ...rest }: Record<string, string>) => rest;
 const long = { tags: ['long'], timeout: 120_000 };
 
 it('a report is silent on a sound cluster and changes nothing, and then finds a dead member', async () => {

@@ -5,8 +5,8 @@ import { bypassesRanges } from '@shared/etcd/known-bugs';
 import { compareMinors } from '@shared/etcd/versions';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemTls } from '../../../src-main/etcd/tls/security';
-import { openDoctor, troublesIn } from '../../support/doctor';
-import { TestCa } from '../../support/etcd/certificates';
+import { besidesVersion, evidenceOf, openDoctor, troublesIn } from '../../support/doctor';
+import { type CertificateFiles, TestCa } from '../../support/etcd/certificates';
 import { cleanEnv } from '../../support/etcd/clean-env';
 import { etcdFolders, firstEtcd, planCluster, startCluster } from '../../support/etcd/etcd';
 import { TestNode } from '../../support/etcd/etcd-node';
@@ -23,6 +23,20 @@ async function folderForTest(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'quorate-doctor-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   return folder;
+}
+
+/** Starts a member with that certificate, and returns its endpoint. It advertises `localhost`. */
+async function startServing(server: CertificateFiles): Promise<string> {
+  const [port = 0] = await freePorts(1);
+  const endpoint = `https://127.0.0.1:${port}`;
+  const flags = ({ clientPort }: { readonly clientPort: number }) => [
+    `--listen-client-urls=http://127.0.0.1:${clientPort},${endpoint}`,
+    `--advertise-client-urls=https://localhost:${port}`,
+    `--cert-file=${server.certificate}`,
+    `--key-file=${server.key}`,
+  ];
+  await forTest(startCluster({ size: 1, flags }));
+  return endpoint;
 }
 
 it.each(etcdFolders())(
@@ -48,11 +62,12 @@ it('a report finds a full database, the prefix that fills it, and then the gain 
       { interval: 1, timeout: 60_000 },
     )
     .toBe(true);
-  const { client, connection, troubles } = await openDoctor({ endpoints });
+  const { client, connection, report, troubles } = await openDoctor({ endpoints });
   await client.usage.scan({ connection, delimiters: [Buffer.from('/')] });
   await expect
     .poll(troubles, { timeout: 60_000 })
     .toMatchObject({ alarms: 'critical', quota: 'critical', prefixes: 'warning' });
+  expect((await report()).skipped).toContainEqual({ check: 'growth', reason: 'full' });
 
   const [, revision = ''] =
     /"revision":(\d+)/.exec(await cluster.etcdctl(['endpoint', 'status', '-w', 'json'])) ?? [];
@@ -61,6 +76,7 @@ it('a report finds a full database, the prefix that fills it, and then the gain 
   await cluster.etcdctl(['alarm', 'disarm']);
   await cluster.etcdctl(['del', '/big/key']);
   await expect.poll(troubles, { timeout: 60_000 }).toMatchObject({ 'free-space': 'warning' });
+  expect(evidenceOf(await report(), 'quota')[0]).toHaveProperty('freeBytes');
 });
 
 it('a long history is a warning until it is compacted', async () => {
@@ -133,15 +149,7 @@ it.each([
   const ca = await TestCa.create(await folderForTest());
   const until = new Date(Date.now() + days * DAY_MS);
   const server = await ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'], until });
-  const [port = 0] = await freePorts(1);
-  const endpoint = `https://127.0.0.1:${port}`;
-  const flags = ({ clientPort }: { readonly clientPort: number }) => [
-    `--listen-client-urls=http://127.0.0.1:${clientPort},${endpoint}`,
-    `--advertise-client-urls=https://localhost:${port}`,
-    `--cert-file=${server.certificate}`,
-    `--key-file=${server.key}`,
-  ];
-  await forTest(startCluster({ size: 1, flags }));
+  const endpoint = await startServing(server);
   const report = await (
     await openDoctor({ endpoints: [endpoint], tls: { ...systemTls, ca: ca.file } })
   ).report();
@@ -150,6 +158,44 @@ it.each([
     ...(days > 0 && { 'certificate-names': 'warning' }),
   });
   expect(JSON.stringify(report)).not.toContain('BEGIN');
+});
+
+it('a peer URL without TLS is a warning once it is not on loopback', async () => {
+  const cluster = await forTest(startCluster({ size: 1 }));
+  const [id = ''] = (await cluster.etcdctl(['member', 'list'])).split(',');
+  // A single member never dials its own peer URL.
+  const url = 'http://etcd.example:2380';
+  await cluster.etcdctl(['member', 'update', id, `--peer-urls=${url}`]);
+  const report = await (await openDoctor({ endpoints: cluster.endpoints })).report();
+  expect(evidenceOf(report, 'tls')).toEqual([{ level: 'warning', kind: 'plainPeers', names: [url] }]);
+});
+
+it('a connection to another machine that skips verification is a warning', async () => {
+  const { cluster, endpoint, client } = await startTlsCluster(await folderForTest());
+  kept(cluster);
+  const { route } = kept(await startRouteProxy('socks5'));
+  const tls = { ...systemTls, ...client, skipVerify: true };
+  const report = await (await openDoctor({ endpoints: [endpoint], route, tls })).report();
+  expect(evidenceOf(report, 'tls')).toEqual([{ level: 'warning', kind: 'unverified' }]);
+});
+
+it.each([
+  ['client', 20, 'warning', 'clientValid'],
+  ['client', 3, 'critical', 'clientValid'],
+  ['client', -0.5, 'critical', 'expired'],
+  ['ca', 20, 'warning', 'caValid'],
+  ['ca', 3, 'critical', 'caValid'],
+])('a %s certificate with %d days left is %s', async (name, days, level, kind) => {
+  const untilOf = (role: string) => new Date(Date.now() + (role === name ? days : 365) * DAY_MS);
+  const ca = await TestCa.create(await folderForTest(), 'ca', untilOf('ca'));
+  const server = await ca.issue('server', { name: 'etcd', hosts: ['127.0.0.1'], until: untilOf('server') });
+  const client = await ca.issue('client', { name: 'client', until: untilOf('client') });
+  const endpoint = await startServing(server);
+  const tls = { ...systemTls, ca: ca.file, ...client };
+  const report = await (await openDoctor({ endpoints: [endpoint], tls })).report();
+  expect(evidenceOf(report, 'certificates').filter((each) => each.level !== 'ok')).toMatchObject([
+    { level, kind, name: expect.stringContaining(name) },
+  ]);
 });
 
 it('root sees a role that covers everything, another user cannot tell, and a stranger is asked to sign in', async () => {
@@ -166,7 +212,7 @@ it('root sees a role that covers everything, another user cannot tell, and a str
   expect(troublesIn(report)).toMatchObject({ roles: 'warning' });
   expect(JSON.stringify(report)).not.toContain('secret');
 
-  const { support: _, ...found } = await (await as('alice', 'wonder land')).troubles();
+  const found = besidesVersion(await (await as('alice', 'wonder land')).troubles());
   expect(found).toMatchObject({ roles: 'unknown' });
   expect(new Set(Object.values(found))).toEqual(new Set(['unknown']));
   if (compareMinors(firstEtcd().version, '3.5') >= 0)

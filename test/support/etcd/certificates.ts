@@ -40,8 +40,8 @@ export class TestCa {
     this.file = this.#write('ca.pem', authority.own.certificate);
   }
 
-  static async create(folder: string, name = 'test CA'): Promise<TestCa> {
-    return new TestCa(folder, await Authority.create({ name, ...validNow() }));
+  static async create(folder: string, name = 'test CA', until = validNow().until): Promise<TestCa> {
+    return new TestCa(folder, await Authority.create({ name, ...validNow(), until }));
   }
 
   /** Issues a certificate for servers and clients, and writes it and its key as `<file>.pem` and `<file>.key`. */

@@ -1,31 +1,21 @@
 import type { Evidence } from '@shared/contract/doctor';
 import { failureText } from '../../../i18n/failure-text';
-import { formatList } from '../../../i18n/list';
+import { formatList, inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { metricsProblemText } from '../../../members/metrics-problem';
-import {
-  formatBytes,
-  formatDate,
-  formatDateTime,
-  formatMs,
-  formatNumber,
-  formatQuota,
-  formatUsed,
-} from '../../../words/format';
+import { formatDate, formatDateTime, formatMs, formatNumber, formatSpace } from '../../../words/format';
 
 /** One observation as a sentence. */
 export function evidenceText(evidence: Evidence): string {
   const { kind, member, name, names = [], count, total = 0, bytes = 0, totalBytes = 0, share = 0 } = evidence;
-  const { ms = 0, otherMs = 0, spanMs = 0, date, failure, problem } = evidence;
+  const { ms = 0, otherMs = 0, spanMs = 0, freeBytes, date, failure, problem } = evidence;
   const named = {
     member,
     name,
     names: formatList(names),
     total: formatNumber(total),
-    size: formatBytes(bytes),
-    totalSize: formatBytes(totalBytes),
-    used: formatUsed(bytes, totalBytes),
-    quota: formatQuota(totalBytes),
+    size: formatSpace(bytes),
+    totalSize: formatSpace(totalBytes),
     share: t('doctor.percent', {}, Math.floor(share * 100)),
     time: formatMs(ms),
     otherTime: formatMs(otherMs),
@@ -34,5 +24,6 @@ export function evidenceText(evidence: Evidence): string {
     ...(failure && { failure: failureText(failure).what }),
     ...(problem && { problem: metricsProblemText(problem) }),
   };
-  return t(`doctor.evidence.${kind}`, named, count);
+  const text = t(`doctor.evidence.${kind}`, named, count);
+  return freeBytes === undefined ? text : inTurn([text, t('doctor.freeInFile', { size: formatSpace(freeBytes) })]);
 }

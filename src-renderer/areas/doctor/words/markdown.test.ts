@@ -42,3 +42,13 @@ it('checks that could not be made for one reason are said once, and never among 
   expect(text).toContain('## Could not check: Lag behind the leader, Reads\n\n- n3 does not answer.\n');
   expect(text).toContain('## 1 check passed\n\n- **Alarms**: No alarm is raised.\n');
 });
+
+it('a full file that is mostly free is to be defragmented, and not compacted again', () => {
+  const figures = { bytes: 2 ** 25, totalBytes: 2 ** 25, share: 1, freeBytes: 30 * 2 ** 20 };
+  const evidence = [{ level: 'critical', kind: 'quota', member: 'n1', ...figures } as const];
+  const findings = [{ check: 'quota', level: 'critical', evidence } as const];
+  const text = markdownOf({ ...report, findings }, 'prod', targetOption('connection', 'prod'));
+  expect(text).toMatch(/About 30\sMiB of that is free inside the file/);
+  expect(text).toContain('    quorate defrag --connection=prod');
+  expect(text).not.toMatch(/compact/i);
+});

@@ -78,9 +78,10 @@ export function remedyOf({ check, level, evidence: [first] }: Finding, target: s
     const [text, button] = againstUnknown[kind] ?? ['noAnswer', 'overview'];
     return { text: t(`doctor.unknownRemedy.${text}`), button, command: null };
   }
-  const [button, command = null] = means[check];
+  const needsDefragmenting = first?.freeBytes !== undefined;
+  const [button, command = null] = means[needsDefragmenting ? 'free-space' : check];
   return {
-    text: t(`doctor.remedy.${check}`),
+    text: t(needsDefragmenting ? 'doctor.defragmentFirst' : `doctor.remedy.${check}`),
     button,
     command: command?.startsWith('quorate') ? `${command} ${target}` : command,
   };
