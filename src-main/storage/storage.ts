@@ -82,15 +82,17 @@ export class Storage implements Disposable {
   compareHashes(connection: ConnectionRef, signal?: AbortSignal): Promise<HashComparison> {
     const { jobs } = this.needs;
     const target = this.#targetOf(presentOf(connection));
-    return new Promise((resolve, reject) => {
+    return new Promise((resolve) => {
       const { id, ended } = jobs.run({
         kind: 'compareHashes',
         about: {},
         connection,
         work: async (report) => {
           const comparing = compareHashes(target, report);
-          const cancelled = () => reject(new Failure('CANCELLED', { action: 'HashKV' }));
-          comparing.then(resolve, (error: Error) => (report.signal.aborted ? cancelled() : reject(error)));
+          const settled = comparing.catch((error: unknown) => {
+            throw report.signal.aborted ? new Failure('CANCELLED', { action: 'HashKV' }) : error;
+          });
+          resolve(settled);
           return { count: (await comparing).hashes.length };
         },
       });
