@@ -19,7 +19,19 @@ it('gives the address of a local node that is down only to a caller that asks fo
       client: () => client,
       spec: () => ({ endpoints: [down, running], user: null, tls: null }),
     },
-    { ...others, client: unused, spec: unused },
+    {
+      ...others,
+      client: unused,
+      spec: unused,
+      isSnapshot: unused,
+      originOf: unused,
+      state: {
+        get value() {
+          return unused();
+        },
+        onChange: unused,
+      },
+    },
   );
   const local = { kind: 'local', cluster: 'demo' } as const;
   expect((await connections.spec(local)).endpoints).toEqual([running]);

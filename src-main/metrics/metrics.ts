@@ -14,11 +14,14 @@ export class Metrics implements Disposable {
     addressesOf: (id: string) => readonly string[] | undefined = () => [],
   ) {
     const make = (connection: ConnectionRef): Scraper =>
-      new Scraper({
-        client: () => connections.client(connection),
-        members: () => connections.members(connection),
-        addresses: () => (connection.kind === 'local' ? [] : (addressesOf(connection.id) ?? [])),
-      }, this.#scrapers.find(connections.originOf(connection)));
+      new Scraper(
+        {
+          client: () => connections.client(connection),
+          members: () => connections.members(connection),
+          addresses: () => (connection.kind === 'local' ? [] : (addressesOf(connection.id) ?? [])),
+        },
+        this.#scrapers.find(connections.originOf(connection)),
+      );
     this.#scrapers = new PerConnection(make, Infinity);
   }
 

@@ -34,7 +34,10 @@ export class Gauge implements Disposable {
   #scraped = { of: '', at: -Infinity, done: Promise.resolve() };
 
   /** It begins with the sizes that `origin` has seen, which measures the same members. */
-  constructor(private readonly sources: Sources, origin: Gauge | null) {
+  constructor(
+    private readonly sources: Sources,
+    origin: Gauge | null,
+  ) {
     for (const [member, trend] of origin ? origin.#trends : []) this.#trends.set(member, trend.copy());
   }
 

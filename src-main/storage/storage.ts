@@ -33,7 +33,10 @@ interface Needs {
 
 /** The space of the members' databases, and the jobs that maintain them. */
 export class Storage implements Disposable {
-  readonly #gauges: PerConnection<Gauge> = new PerConnection((connection) => this.#gaugeOf(connection), Infinity);
+  readonly #gauges: PerConnection<Gauge> = new PerConnection(
+    (connection) => this.#gaugeOf(connection),
+    Infinity,
+  );
 
   constructor(private readonly needs: Needs) {}
 
@@ -142,12 +145,15 @@ export class Storage implements Disposable {
       const cluster = clusters.state.value.clusters.find(({ id }) => id === connection.cluster);
       return cluster ? quotaOf(cluster.tuning) : null;
     };
-    return new Gauge({
-      members: () => connections.members(connection),
-      usage: () => usage.latest(connection),
-      metrics: () => metrics.read(connection),
-      configured,
-      log,
-    }, this.#gauges.find(connections.originOf(connection)));
+    return new Gauge(
+      {
+        members: () => connections.members(connection),
+        usage: () => usage.latest(connection),
+        metrics: () => metrics.read(connection),
+        configured,
+        log,
+      },
+      this.#gauges.find(connections.originOf(connection)),
+    );
   }
 }

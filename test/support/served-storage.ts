@@ -15,7 +15,11 @@ export const connection = { kind: 'remote', id: 'r1' } as const;
 /** The storage service for a remote connection to these endpoints, until the test ends. */
 export function serveStorage(endpoints: readonly string[]) {
   const remote = kept(remoteOf(endpoints));
-  const connections = { client: () => remote.client, members: () => remote.members, originOf: () => connection };
+  const connections = {
+    client: () => remote.client,
+    members: () => remote.members,
+    originOf: () => connection,
+  };
   const jobs = kept(new Jobs({ log: silentLog }));
   const recorded: RecordedAction[] = [];
   const storage = kept(

@@ -32,7 +32,10 @@ export const apply: Check = (facts) =>
     // A burst of writes passes.
     const lasting = count >= UNAPPLIED.critical ? count : Math.min(count, gapOf(earlier ?? status));
     const level = levelAt(lasting, UNAPPLIED.warning, UNAPPLIED.critical);
-    return seen(level, level === 'ok' && count >= UNAPPLIED.warning ? 'burst' : 'unapplied', { member, count });
+    return seen(level, level === 'ok' && count >= UNAPPLIED.warning ? 'burst' : 'unapplied', {
+      member,
+      count,
+    });
   });
 
 export const elections: Check = (facts) =>

@@ -23,7 +23,8 @@ function latency(member: string, found: Quantile, limits: Limits, spanMs: number
   if (kind === null) return seen('ok', spanMs === null ? 'latencySinceStart' : 'latency', figures);
   const otherMs = (limits[kind] ?? 0) * 1000;
   // It may be about a slow minute long ago, so only an alert counts.
-  if (kind === 'advised' && spanMs === null) return seen('ok', 'overAdvisedSinceStart', { ...figures, otherMs });
+  if (kind === 'advised' && spanMs === null)
+    return seen('ok', 'overAdvisedSinceStart', { ...figures, otherMs });
   return seen(levelOf(value, limits), spanMs === null ? 'overLimitSinceStart' : 'overLimit', {
     ...figures,
     otherMs,
@@ -85,7 +86,9 @@ export const failedCalls: Check = (facts) =>
     const level = levelOf(count / total, LIMITS.failedCalls);
     const figures = { member, count, total, spanMs: latest.at - recent.at };
     return [
-      level !== 'ok' && count < MIN_FAILED ? seen('ok', 'fewFailedCalls', figures) : seen(level, 'failedCalls', figures),
+      level !== 'ok' && count < MIN_FAILED
+        ? seen('ok', 'fewFailedCalls', figures)
+        : seen(level, 'failedCalls', figures),
     ];
   });
 

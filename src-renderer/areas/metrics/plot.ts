@@ -132,7 +132,11 @@ function drawScene(plot: uPlot, { from, limits, marks }: Scene, px: number): voi
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
   const shown = limits
-    .map((limit) => ({ ...limit, y: plot.valToPos(limit.value, 'y', true), colour: limit.isCritical ? danger : warn }))
+    .map((limit) => ({
+      ...limit,
+      y: plot.valToPos(limit.value, 'y', true),
+      colour: limit.isCritical ? danger : warn,
+    }))
     .filter(({ y }) => y >= top);
   for (const { y, colour } of shown) line(colour, 5, [left, y, left + width, y]);
   // Each label covers the lines behind it.

@@ -7,7 +7,9 @@ it.each([
   [0.97, 'n1 uses 97% of its quota.'],
   [1.22, 'n1 is full, at 122% of its quota. etcd refuses writes'],
 ])('a database at %d of its quota is told as it is', (value, text) => {
-  expect(verdictText('size', { ...judged, value, level: 'critical', limit: 0.95, unjudged: [] })).toContain(text);
+  expect(verdictText('size', { ...judged, value, level: 'critical', limit: 0.95, unjudged: [] })).toContain(
+    text,
+  );
 });
 
 it('the verdict on the CPU says that it is an average', () => {

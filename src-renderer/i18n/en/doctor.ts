@@ -155,7 +155,8 @@ export default {
       '{member}: p99 is {time}, of {n} samples since it started. The limit is {otherTime}.',
     overAdvisedSinceStart:
       '{member}: p99 is {time}, of {n} samples since it started. That is over the advised {otherTime}, but may be long past: there are too few recent samples to tell.',
-    fewFailedCalls: '{member}: {n} of {total} calls failed in {span}. So few pass, since any restart or election fails some.',
+    fewFailedCalls:
+      '{member}: {n} of {total} calls failed in {span}. So few pass, since any restart or election fails some.',
     catchingUp:
       '{member} has {n} watcher that is behind. That passes, since none was at the reading before. | {member} has {n} watchers that are behind. That passes, since none was at the reading before.',
     failedCalls: '{member}: {n} of {total} calls failed in {span}.',

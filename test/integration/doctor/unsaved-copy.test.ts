@@ -26,7 +26,8 @@ it('an unsaved copy of a connection is judged by the scrapes, sizes and scan of 
   assert(!copy.done);
   const ofCopy = await client.doctor.check({ connection: copy.value, hashes: false });
   const ofSaved = await client.doctor.check({ connection: saved, hashes: false });
-  for (const check of ['failed-calls', 'growth'] as const) expect(evidenceOf(ofCopy, check)[0]).toHaveProperty('spanMs');
+  for (const check of ['failed-calls', 'growth'] as const)
+    expect(evidenceOf(ofCopy, check)[0]).toHaveProperty('spanMs');
   expect(evidenceOf(ofCopy, 'prefixes')[0]).toMatchObject({ name: '/app/' });
   expect(troublesIn(ofCopy)).toEqual(troublesIn(ofSaved));
 });

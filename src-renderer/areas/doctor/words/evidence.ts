@@ -25,5 +25,7 @@ export function evidenceText(evidence: Evidence): string {
     ...(problem && { problem: metricsProblemText(problem) }),
   };
   const text = t(`doctor.evidence.${kind}`, named, count);
-  return freeBytes === undefined ? text : inTurn([text, t('doctor.freeInFile', { size: formatSpace(freeBytes) })]);
+  return freeBytes === undefined
+    ? text
+    : inTurn([text, t('doctor.freeInFile', { size: formatSpace(freeBytes) })]);
 }
