@@ -38,27 +38,6 @@ export function formatSpace(bytes: number): string {
   return `${digits} ${BINARY[power] ?? ''}`;
 }
 
-/**
- * A quota in MiB or GiB when it is a whole number of them, because that is how people set it; otherwise as
- * `formatBytes`.
- */
-export function formatQuota(bytes: number): string {
-  const unit = unitOfQuota(bytes);
-  return unit ? `${formatNumber(bytes / unit.size)} ${unit.name}` : formatBytes(bytes);
-}
-
-/** A size beside its quota. From half of it on, both have the same unit: `8.1 MB of 8 MiB` would look too large. */
-export function formatUsed(bytes: number, quota: number): string {
-  const unit = unitOfQuota(quota);
-  return unit && bytes >= quota / 2 ? `${inTenths(bytes / unit.size)} ${unit.name}` : formatBytes(bytes);
-}
-
-const BINARY_UNITS = [
-  { name: 'GiB', size: 2 ** 30 },
-  { name: 'MiB', size: 2 ** 20 },
-];
-const unitOfQuota = (bytes: number) => BINARY_UNITS.find(({ size }) => bytes >= size && bytes % size === 0);
-
 /** `1,204`. Accepts 64-bit figures as decimal strings and keeps them exact. */
 export function formatNumber(value: number | bigint | string): string {
   return grouped(typeof value === 'string' ? BigInt(value) : value);

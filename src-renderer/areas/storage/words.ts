@@ -33,7 +33,9 @@ export function lossText(oldest: bigint, point: bigint): string {
 export function freedText(gains: readonly CompactionGain[], point: bigint): string {
   const { freed, left } = freedAt(gains, point);
   return inTurn([
-    t('storage.compact.frees', { size: formatSpace(freed) }),
+    freed === 0
+      ? t('storage.compact.freesNothing')
+      : t('storage.compact.frees', { size: formatSpace(freed) }),
     ...(left > freed ? [t('storage.compact.keepLess', { size: formatSpace(freed + left) })] : []),
   ]);
 }

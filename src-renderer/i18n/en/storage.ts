@@ -63,6 +63,7 @@ export default {
       'The earlier values and deleted keys of that time can no longer be read or restored, and watches cannot resume from there. The current values stay. This cannot be undone.',
     namespace: 'This affects all keys of the cluster, also those outside the namespace.',
     frees: 'This frees about {size} in each member.',
+    freesNothing: 'This frees nothing.',
     keepLess: 'Most of the history is newer: keep less to free up to {size}.',
     freesAtMost: 'All history takes about {size} in each member, by the last scan.',
     whenFull: 'The cluster is full, and its latest changes often take the most space.',
