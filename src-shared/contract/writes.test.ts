@@ -28,7 +28,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
   routes: 'sshHosts trustHostKey',
   settings: 'preferences.set update',
   snapshots: 'clone close open',
-  storage: 'compareHashes current revisions',
+  storage: 'compareHashes current gains revisions',
   sources: 'count download export findSecret inspect recognise upload',
   // A terminal has a guard of its own: see `guardedShell`.
   terminal: 'close open read resize restart write',
