@@ -51,7 +51,7 @@ describe('the record of a cluster', () => {
     const clusters = await fixture.open();
     const id = await startedCluster(clusters, plan(1));
     await clusters.remove(id, 'local');
-    const problem = { kind: 'newer', version: 99, known: 3 };
+    const problem = { kind: 'newer', version: 99, known: 4 };
     expect(clusters.state.value).toEqual({ clusters: [], unreadable: [{ folder, problem, nodes: [] }] });
     await expect(clusters.remove('e757cbb8', '')).rejects.toMatchObject({ code: 'NOT_FOUND' });
     await fixture.close();
