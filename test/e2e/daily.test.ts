@@ -15,7 +15,8 @@ import { until } from '../support/until';
 import { WatchView } from '../support/views/watch-view';
 
 const KEY = '/app/config/color';
-const LEASE_SECONDS = 10;
+/** On a slow machine, creating and finding the key takes more than ten seconds. */
+const LEASE_SECONDS = 20;
 
 /** A day's work on one cluster of three; each test continues where the previous one ended. */
 describe('a day with a cluster', () => {

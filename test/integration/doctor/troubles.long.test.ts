@@ -49,7 +49,8 @@ it.each(etcdFolders())(
 );
 
 it('a report finds a full database, the prefix that fills it, and then the gain from defragmenting', async () => {
-  const cluster = await forTest(startCluster({ size: 1, flags: ['--quota-backend-bytes=4194304'] }));
+  // In a smaller database, the free pages of a few commits can leave less than half for the prefix.
+  const cluster = await forTest(startCluster({ size: 1, flags: ['--quota-backend-bytes=16777216'] }));
   const { endpoints } = cluster;
   const fill = () => putAll(endpoints[0] ?? '', [['/big/key', 'x'.repeat(200_000)]]);
   await expect
