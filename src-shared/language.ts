@@ -27,3 +27,12 @@ export function usersLanguage(): Language {
 export type Leaves<T> = {
   [K in keyof T & string]: T[K] extends string ? K : `${K}.${Leaves<T[K]>}`;
 }[keyof T & string];
+
+/** Texts in another language: the names of the English ones, no more and no fewer. */
+export type Translation<T> = {
+  readonly [K in keyof T]: T[K] extends string
+    ? string
+    : T[K] extends (...values: never[]) => unknown
+      ? T[K]
+      : Translation<T[K]>;
+};
