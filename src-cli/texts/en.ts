@@ -7,6 +7,9 @@ import { storage } from './en-storage';
 import { doctor } from './en-doctor';
 import { keys } from './en-keys';
 
+/** Replacements for the help and the errors that commander writes in English. */
+const phrases: readonly (readonly [RegExp, string])[] = [];
+
 /** The command's texts in English: each other language has the same names. */
 export const en = {
   clusters,
@@ -62,10 +65,12 @@ export const en = {
     json: 'print JSON, errors too',
     more: `Exit codes: 0 fine, 1 a finding or a failed promise, 2 could not run.
 
+QUORATE_LANG sets the language: en or zh-CN.
 QUORATE_DATA sets the folder where data lives. The default is
   Linux    ~/.local/share/quorate, or $XDG_DATA_HOME/quorate
   macOS    ~/Library/Application Support/Quorate
   Windows  %APPDATA%\\Quorate`,
+    phrases,
     seeHelp: (command: string) => `See “${command} --help”.`,
     unexpected: (message: string) => `Quorate met an error that it did not expect: ${message}`,
     report: 'Try again. If it happens again, report it with the output of --json.',
