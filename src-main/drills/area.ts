@@ -1,6 +1,5 @@
-import { join } from 'node:path';
 import { Failure } from '../base/failure';
-import type { DrillRun } from '@shared/contract/drills';
+import { type DrillOrder, type DrillRun, summaryOf } from '@shared/contract/drills';
 import { LiveValue } from '../base/live';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
@@ -11,7 +10,7 @@ import { readDrill } from './read-drill';
 
 /** Registers the area of drills. */
 export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, os: Implementer['drills']) {
-  const library = new DrillLibrary(join(needs.dataFolder, 'drills'));
+  const library = new DrillLibrary(needs.dataFolder, needs.log);
   const state = new LiveValue<{ run: DrillRun | null }>({ run: null });
   let drill: Drill | null = null;
   let closing: Promise<void> | null = null;
@@ -20,6 +19,12 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
     await drill?.close();
     drill = null;
     publish();
+  };
+  const record = async ({ id, script }: DrillOrder, running: Drill) => {
+    await running.ended;
+    const { phase, startedAt: at, nodes, cluster } = running.state.value;
+    if (id !== undefined && phase.kind === 'ended' && cluster)
+      await library.record(id, script, { summary: summaryOf(phase.report), at, nodes, etcd: cluster.etcd });
   };
   const router = {
     list: os.list.handler(async ({ signal }) => serveLive(await library.list(), signal)),
@@ -34,6 +39,7 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
       if (drill) throw new Failure('DRILL_OPEN', {});
       drill = new Drill(input, needs);
       drill.state.onChange(publish);
+      void record(input, drill);
       publish();
     }),
     next: os.next.handler(({ input }) => drill?.next(input.after)),

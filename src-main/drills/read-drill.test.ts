@@ -7,12 +7,12 @@ it.each(['- ', '? ', '['])('a drill that nests "%s" thousands of times is not pa
 
 it('a drill cannot make its nodes keep their whole Raft log', async () => {
   const yaml = 'title: T\nabout: A\ncluster: { snapshotCount: 100000000 }\nsteps: [{ title: T, say: S }]';
-  expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'value', field: 'snapshotCount' }]);
+  expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'max', field: 'snapshotCount' }]);
 });
 
 it('a drill cannot fill the memory with large values', async () => {
   const yaml = 'title: T\nabout: A\nworkload: { valueBytes: 16384 }\nsteps: [{ title: T, say: S }]';
-  expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'value', field: 'valueBytes' }]);
+  expect((await readDrill(yaml)).problems).toMatchObject([{ kind: 'max', field: 'valueBytes' }]);
 });
 
 it('a drill has 2,000 actions at most, counting its repeats', async () => {

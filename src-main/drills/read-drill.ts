@@ -55,9 +55,9 @@ export async function readDrill(yaml: string): Promise<DrillReading> {
       });
       const field = path.findLast((key) => typeof key === 'string') ?? '';
       return {
-        kind: kindOf(issue),
+        kind: kindOf(issue, field),
         field,
-        detail: (issue.expected ?? issue.type).replace(/[()"]/g, '').replaceAll(' | ', ' / '),
+        detail: detailOf(issue),
         ...placed(own ?? around?.slice(0, 1) ?? []),
       };
     });
@@ -73,9 +73,32 @@ function actionsIn({ steps }: DrillScript): number {
   return steps.reduce((sum, step) => sum + step.do.length * times(step), 0);
 }
 
-function kindOf({ type, expected, input }: v.BaseIssue<unknown>): DrillProblem['kind'] {
-  if (type === 'entries') return 'one-action';
-  if (type.endsWith('_length')) return 'length';
+/** By the type of valibot's issue. */
+const KINDS: Readonly<Partial<Record<string, DrillProblem['kind']>>> = {
+  picklist: 'choice',
+  min_value: 'min',
+  max_value: 'max',
+  number: 'whole',
+  integer: 'whole',
+  boolean: 'boolean',
+  string: 'text',
+  array: 'list',
+  strict_object: 'fields',
+  min_length: 'empty',
+};
+
+function kindOf({ type, expected, input }: v.BaseIssue<unknown>, field: string): DrillProblem['kind'] {
   if (expected === 'never') return 'unknown';
-  return input === undefined ? 'missing' : 'value';
+  if (input === undefined) return 'missing';
+  if (type === 'max_length') return typeof input === 'string' ? 'too-long' : 'too-many';
+  if (field === 'do') return type === 'entries' || type === 'array' ? 'one-action' : 'action';
+  if (field === 'repeat') return 'repeat';
+  if (field === '') return 'not-a-drill';
+  return KINDS[type] ?? 'value';
+}
+
+/** The limit, or the words to choose from. */
+function detailOf({ requirement, expected }: v.BaseIssue<unknown>): string {
+  if (typeof requirement === 'number') return String(requirement);
+  return (expected ?? '').replace(/[()"]/g, '').replaceAll(' | ', ', ').replace(/n1, .*, n9/, 'n1…n9');
 }

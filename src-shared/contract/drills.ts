@@ -11,16 +11,7 @@ export const MAX_DRILL_LENGTH = 32_000;
 
 /** What is wrong in a drill's YAML. `from` and `to` count characters, `line` counts from 1; `detail` is the parser's text, or what is allowed. */
 const drillProblem = v.object({
-  kind: v.picklist([
-    'syntax',
-    'unknown',
-    'missing',
-    'value',
-    'length',
-    'one-action',
-    'too-complex',
-    'too-many-actions',
-  ]),
+  kind: v.picklist(['syntax','unknown','missing','action','one-action','choice','min','max','whole','boolean','text','list','fields','repeat','not-a-drill','empty','too-long','too-many','value','too-complex','too-many-actions']),
   field: v.string(),
   detail: v.string(),
   from: count,
@@ -33,12 +24,30 @@ export type DrillProblem = v.InferOutput<typeof drillProblem>;
 const reading = v.object({ script: v.nullable(drillScript), problems: v.array(drillProblem) });
 export type DrillReading = v.InferOutput<typeof reading>;
 
+export const drillGroups = ['own', 'crashes', 'network', 'storage', 'clients'] as const;
+export type DrillGroup = (typeof drillGroups)[number];
+
+/** How a run ended. It is also stored: see `FileFormat` before you change it. */
+export const drillResult = v.object({
+  summary: v.picklist(['held', 'unexpected', 'broken', 'undecided']),
+  /** When the run began. ISO 8601. */
+  at: v.pipe(v.string(), v.isoTimestamp()),
+  nodes: count,
+  etcd: v.string(),
+});
+export type DrillResult = v.InferOutput<typeof drillResult>;
+
 /** `path` is null for a drill that is built in. */
 const listed = v.object({
   id: v.string(),
   title: v.string(),
   yaml: v.string(),
   path: v.nullable(v.string()),
+  group: v.picklist(drillGroups),
+  /** About how long it takes when it runs by itself; null when it has a mistake. */
+  seconds: v.nullable(count),
+  /** null when it has not reached a report since its steps or settings changed. */
+  last: v.nullable(drillResult),
   /** Why its file cannot be read. `yaml` is empty then. */
   failure: v.optional(failureValue),
 });
@@ -86,7 +95,7 @@ export type DrillReport = v.InferOutput<typeof report>;
 export function summaryOf({
   outcome,
   promises: verdicts,
-}: DrillReport): DrillReport['outcome'] | 'unexpected' {
+}: DrillReport): DrillResult['summary'] {
   const broken = promises.filter((name) => verdicts[name].outcome === 'broken');
   return broken.join() === 'script' ? 'unexpected' : outcome;
 }
@@ -124,6 +133,8 @@ export type ReportFormat = (typeof reportFormats)[number];
 
 const yaml = v.pipe(v.string(), v.maxLength(MAX_DRILL_LENGTH));
 const order = v.object({
+  /** The listed drill that gets the result, if it does the same as `script`. */
+  id: v.optional(v.string()),
   script: drillScript,
   nodes: drillSize,
   /** null for the preferred etcd. */

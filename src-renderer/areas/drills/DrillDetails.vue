@@ -25,6 +25,8 @@ import UiFailure from '../../ui/UiFailure.vue';
 import { copyAnnounced } from '../../words/announce';
 import { wordsAfter } from './completion';
 import DrillSteps from './DrillSteps.vue';
+import { durationText, resultText } from './facts';
+import { summaryLooks } from './outcome-looks';
 import { useDrills } from './store';
 
 /** One drill: what it does, its YAML, and how to run it. */
@@ -43,9 +45,9 @@ const yaml = computed({
 });
 
 const tooLong: DrillProblem = {
-  kind: 'length',
+  kind: 'too-long',
   field: 'YAML',
-  detail: `<=${MAX_DRILL_LENGTH}`,
+  detail: String(MAX_DRILL_LENGTH),
   from: 0,
   to: 0,
   line: 1,
@@ -98,7 +100,7 @@ const start = (isStepwise: boolean) =>
     const latest = text === undefined ? null : (await read(text))?.script;
     if (!latest) return;
     const nodes = latest.nodes === shownNodes ? chosenNodes : latest.nodes;
-    await drills.start({ script: latest, nodes, etcdPath: etcdPath.value, isStepwise });
+    await drills.start({ id: drill.id, script: latest, nodes, etcdPath: etcdPath.value, isStepwise });
   });
 
 const save = () =>
@@ -129,6 +131,12 @@ const remove = (id: string) =>
     <header>
       <h2 class="text-xl font-semibold">{{ script?.title ?? drill.title }}</h2>
       <p class="min-h-5 text-ink-muted">{{ script?.about }}</p>
+      <p v-if="!draft && drill.seconds !== null" class="flex flex-wrap items-center gap-x-4 pt-1 text-sm text-ink-muted">
+        <span>{{ t('drills.takes', { duration: durationText(drill.seconds) }) }}</span>
+        <span v-if="drill.last" class="flex items-center gap-1">
+          <component :is="summaryLooks[drill.last.summary].icon" class="size-4 shrink-0" :class="summaryLooks[drill.last.summary].tone" aria-hidden="true" />{{ resultText(drill.last) }}
+        </span>
+      </p>
     </header>
     <UiFailure v-if="drill.failure" :error="drill.failure" />
     <NoEtcd v-else-if="toolchain.ready === false" />

@@ -6,3 +6,6 @@ export const outcomeLooks = {
   broken: { icon: CircleX, tone: 'text-danger' },
   undecided: { icon: CircleQuestionMark, tone: 'text-warn' },
 } as const;
+
+/** The same for a whole run. */
+export const summaryLooks = { ...outcomeLooks, unexpected: outcomeLooks.undecided } as const;

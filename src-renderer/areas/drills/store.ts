@@ -1,8 +1,10 @@
 import type { DrillOrder, ReportFormat } from '@shared/contract/drills';
 import { defineStore } from 'pinia';
-import { computed, reactive, ref, watch } from 'vue';
+import * as v from 'valibot';
+import { computed, reactive, watch } from 'vue';
 import { usePendingActions } from '../../actions/pending-actions';
 import { useConnection } from '../../connection/current';
+import { keptOverReload } from '../../navigation/kept';
 import { startPresenting } from '../../navigation/presenting';
 import { engine } from '../../rpc/engine';
 import { useLive } from '../../rpc/live';
@@ -46,7 +48,7 @@ export const useDrills = defineStore('drills', () => {
   return {
     run,
     drafts,
-    chosen: ref('kill-leader'),
+    chosen: keptOverReload('drills.chosen', v.string(), 'kill-leader'),
     present,
     start: (order: DrillOrder) => {
       onCluster = order.isStepwise ? present : showCluster;

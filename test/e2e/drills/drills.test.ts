@@ -35,7 +35,7 @@ it('a drill is edited with errors and completion, and saved as a copy', async ()
     /- kill: follower$/,
   );
   await button(page, 'Save a copy').click();
-  await button(page, 'Mine Yours').waitFor();
+  await page.getByRole('list', { name: 'Yours' }).getByRole('button', { name: 'Mine' }).waitFor();
 });
 
 it('it is presented by keys, goes back without undoing, and outlives a reload', async () => {
@@ -79,7 +79,7 @@ it.each(['Cut the leader off', 'Lose the majority'])(
     await page.getByText('Every promise held').waitFor({ timeout: 90_000 });
     await page.getByRole('table', { name: 'Changes of leader' }).waitFor();
     await button(page, 'Close and delete its cluster').click();
-    await button(page, 'Run').waitFor();
+    await button(page, title).getByRole('img', { name: 'Last run: Every promise held' }).waitFor();
   },
 );
 
