@@ -2,7 +2,14 @@ import type { DrillAction, DrillScript } from '@shared/contract/drill-script';
 import { type DrillGroup, drillGroups } from '@shared/contract/drills';
 
 const BUILT_IN: Readonly<Partial<Record<DrillGroup, readonly string[]>>> = {
-  crashes: ['kill-leader', 'kill-follower', 'hang-leader', 'lose-majority', 'rolling-restart', 'replace-member'],
+  crashes: [
+    'kill-leader',
+    'kill-follower',
+    'hang-leader',
+    'lose-majority',
+    'rolling-restart',
+    'replace-member',
+  ],
   network: ['cut-off-leader', 'split-2-3', 'split-3-3-3', 'flapping-link', 'no-pre-vote'],
   storage: ['snapshot-catch-up', 'failing-disk', 'fill-quota', 'compact-under-watch'],
   clients: ['lease-and-lock', 'reads-without-quorum', 'patterns'],

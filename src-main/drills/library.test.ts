@@ -26,10 +26,7 @@ it.each([
     `${doing('heal: all')}cluster:\n  extraFlags: [--log-outputs=x]`,
     { kind: 'unknown', field: 'extraFlags', line: 9 },
   ],
-  [
-    `${doing('heal: all')}cluster:\n  quotaBytes: 99999999999`,
-    { kind: 'max', field: 'quotaBytes', line: 9 },
-  ],
+  [`${doing('heal: all')}cluster:\n  quotaBytes: 99999999999`, { kind: 'max', field: 'quotaBytes', line: 9 }],
   [START, { kind: 'missing', field: 'say', line: 4 }],
   ['', { kind: 'missing', field: 'title', line: 1 }],
   ['title: a\ntitle: b', { kind: 'syntax', line: 2 }],

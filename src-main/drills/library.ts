@@ -46,7 +46,11 @@ export class DrillLibrary {
     const found: ListedDrill[] = [];
     const add = async (id: string, yaml: string, path: string | null) => {
       const { script } = await readDrill(yaml);
-      const facts = script && { title: script.title, seconds: secondsOf(script), last: this.#results.of(id, script) };
+      const facts = script && {
+        title: script.title,
+        seconds: secondsOf(script),
+        last: this.#results.of(id, script),
+      };
       found.push({ ...unread(id, path), yaml, ...facts });
     };
     for (const [id, yaml] of builtIn) await add(id, yaml, null);

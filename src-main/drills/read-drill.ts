@@ -100,5 +100,8 @@ function kindOf({ type, expected, input }: v.BaseIssue<unknown>, field: string):
 /** The limit, or the words to choose from. */
 function detailOf({ requirement, expected }: v.BaseIssue<unknown>): string {
   if (typeof requirement === 'number') return String(requirement);
-  return (expected ?? '').replace(/[()"]/g, '').replaceAll(' | ', ', ').replace(/n1, .*, n9/, 'n1…n9');
+  return (expected ?? '')
+    .replace(/[()"]/g, '')
+    .replaceAll(' | ', ', ')
+    .replace(/n1, .*, n9/, 'n1…n9');
 }

@@ -11,7 +11,29 @@ export const MAX_DRILL_LENGTH = 32_000;
 
 /** What is wrong in a drill's YAML. `from` and `to` count characters, `line` counts from 1; `detail` is the parser's text, or what is allowed. */
 const drillProblem = v.object({
-  kind: v.picklist(['syntax','unknown','missing','action','one-action','choice','min','max','whole','boolean','text','list','fields','repeat','not-a-drill','empty','too-long','too-many','value','too-complex','too-many-actions']),
+  kind: v.picklist([
+    'syntax',
+    'unknown',
+    'missing',
+    'action',
+    'one-action',
+    'choice',
+    'min',
+    'max',
+    'whole',
+    'boolean',
+    'text',
+    'list',
+    'fields',
+    'repeat',
+    'not-a-drill',
+    'empty',
+    'too-long',
+    'too-many',
+    'value',
+    'too-complex',
+    'too-many-actions',
+  ]),
   field: v.string(),
   detail: v.string(),
   from: count,
@@ -92,10 +114,7 @@ const report = v.object({
 export type DrillReport = v.InferOutput<typeof report>;
 
 /** A report in one word. A drill that departed from its script does not count against etcd. */
-export function summaryOf({
-  outcome,
-  promises: verdicts,
-}: DrillReport): DrillResult['summary'] {
+export function summaryOf({ outcome, promises: verdicts }: DrillReport): DrillResult['summary'] {
   const broken = promises.filter((name) => verdicts[name].outcome === 'broken');
   return broken.join() === 'script' ? 'unexpected' : outcome;
 }

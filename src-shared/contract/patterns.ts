@@ -117,8 +117,37 @@ export const edit = v.object({
 });
 export type Edit = v.InferOutput<typeof edit>;
 
-/** `name` is '' for the configuration as a whole; `detail` is the validator's text. */
-const problem = v.object({ name: v.string(), detail: v.string() });
+/** JSON Schema's keywords that have words of their own. `forbidden` is the schema `false`. */
+export const schemaRules = [
+  'type',
+  'enum',
+  'const',
+  'required',
+  'minimum',
+  'maximum',
+  'exclusiveMinimum',
+  'exclusiveMaximum',
+  'multipleOf',
+  'minLength',
+  'maxLength',
+  'pattern',
+  'format',
+  'minItems',
+  'maxItems',
+  'uniqueItems',
+  'forbidden',
+  'other',
+] as const;
+
+const problem = v.object({
+  /** The setting; '' for the configuration as a whole. */
+  name: v.string(),
+  /** The path of what is wrong or missing, such as `db.port`. */
+  field: v.string(),
+  rule: v.picklist(schemaRules),
+  /** The rule's value in the schema. A list has `, ` between its items. */
+  limit: v.string(),
+});
 export type Problem = v.InferOutput<typeof problem>;
 
 const changeResult = v.variant('kind', [

@@ -69,3 +69,18 @@ it('a wrong type inside a JSON setting is refused, although the schema would all
   const edits = [{ name: 'db', value: '{"port":"x"}', modRevision: '0' }];
   expect(problemsOf(new Map([['$schema', rules]]), edits)).toMatchObject([{ name: 'db' }]);
 });
+
+it.each([
+  [{ properties: { x: { type: 'integer' } }, additionalProperties: false }, 'a', ['x', 'type', 'integer']],
+  [{ properties: { x: { $ref: '#/$defs/p' } }, $defs: { p: { maximum: 9 } } }, '10', ['x', 'maximum', '9']],
+  [{ properties: { x: { enum: ['a', 'b'] } } }, 'c', ['x', 'enum', 'a, b']],
+  [{ properties: { x: { required: ['host'] } } }, '{}', ['x.host', 'required', '']],
+  [{ properties: { x: { items: { minimum: 1 } } } }, '[1,0]', ['x.1', 'minimum', '1']],
+  [{ properties: { x: { anyOf: [{ maximum: 1 }, { minimum: 9 }] } } }, '5', ['x', 'other', '']],
+  [{ additionalProperties: false }, '1', ['x', 'forbidden', '']],
+])('%j refuses x = %s with one rule', (rules, value, broken) => {
+  const problems = problemsOf(new Map([['$schema', JSON.stringify(rules)]]), [
+    { name: 'x', value, modRevision: '0' },
+  ]);
+  expect(problems.map(({ field, rule, limit }) => [field, rule, limit])).toEqual([broken]);
+});

@@ -1,10 +1,11 @@
 import { runInNewContext } from 'node:vm';
-import { type Schema, Validator } from '@cfworker/json-schema';
+import { dereference, type Schema, validate as validateJson } from '@cfworker/json-schema';
 import type { Edit, Problem } from '@shared/contract/patterns';
 import { isOfType, isSetting, propertiesOf, SCHEMA, typeOf } from '@shared/patterns/config';
 import { escapedOf, plainOf } from '@shared/escaped-text';
 import { jsonOf } from '@shared/values/json';
 import { errorText, Failure } from '../../base/failure';
+import { brokenRules, stepsOf } from './broken-rules';
 
 /** Anybody may have written the schema, and one `pattern` in it can take for ever. Milliseconds. */
 const LIMIT_MS = 500;
@@ -38,11 +39,7 @@ export function problemsOf(before: Config, edits: readonly Edit[]): Problem[] {
 /** etcd has only text. `8080` is tried as a number, and then as a string, which the schema may ask for in a way that a form cannot see. */
 function check(config: Config, schema: string): Problem[] {
   const typed = validate(config, schema, new Set());
-  const mistyped = new Set(typed.filter(({ mayBeText }) => mayBeText).map(({ name }) => name));
-  return (mistyped.size > 0 ? validate(config, schema, mistyped) : typed).map(({ name, detail }) => ({
-    name,
-    detail,
-  }));
+  return (typed.mistyped.size > 0 ? validate(config, schema, typed.mistyped) : typed).problems;
 }
 
 function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
@@ -57,21 +54,21 @@ function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
         type !== 'string' && type !== 'duration' && isOfType[type](text) ? jsonOf(text) : text,
       ] as const;
     });
-  let problems: (Problem & { mayBeText: boolean })[] = [];
+  let problems: Problem[] = [];
+  const mistyped = new Set<string>();
   const run = () => {
     const parsed = JSON.parse(plainOf(schema) ?? '') as Schema;
     const draft =
       (['4', '7'] as const).find((each) => parsed.$schema?.includes(`draft-0${each}`)) ?? '2020-12';
-    const { errors } = new Validator(parsed, draft, false).validate(Object.fromEntries(settings));
-    problems = errors
-      // These only announce the error after them.
-      .filter(({ keyword }) => keyword !== 'properties' && keyword !== 'additionalProperties')
-      .map(({ keyword, instanceLocation, error }) => ({
-        // Only when the setting as a whole is refused, not a field in it.
-        mayBeText: ['type', 'enum', 'const'].includes(keyword) && instanceLocation.split('/').length === 2,
-        name: escapedOf(nameAt(instanceLocation)),
-        detail: error.slice(0, 300),
-      }));
+    const lookup = dereference(parsed);
+    const { errors } = validateJson(Object.fromEntries(settings), parsed, draft, lookup, false);
+    problems = brokenRules(errors, parsed, lookup);
+    for (const { keyword, instanceLocation } of errors) {
+      const [name, field] = stepsOf(instanceLocation);
+      // Only when the setting as a whole is refused, not a field in it.
+      if (['type', 'enum', 'const'].includes(keyword) && name !== undefined && field === undefined)
+        mistyped.add(escapedOf(name));
+    }
   };
   try {
     runInNewContext('run()', { run }, { timeout: LIMIT_MS });
@@ -83,12 +80,5 @@ function validate(config: Config, schema: string, asText: ReadonlySet<string>) {
         .slice(0, 300),
     });
   }
-  return problems;
-}
-
-/** The first step of a JSON Pointer in a URI fragment (RFC 6901). */
-function nameAt(pointer: string): string {
-  return decodeURI(pointer.split('/')[1] ?? '')
-    .replaceAll('~1', '/')
-    .replaceAll('~0', '~');
+  return { problems, mistyped };
 }

@@ -25,7 +25,15 @@ beforeEach(() => {
   };
 });
 
-const drill = { id: 'mine-1.yaml', title: 'Mine', yaml: 'old', path: '/data/drills/mine-1.yaml', group: 'own', seconds: 10, last: null } satisfies ListedDrill;
+const drill = {
+  id: 'mine-1.yaml',
+  title: 'Mine',
+  yaml: 'old',
+  path: '/data/drills/mine-1.yaml',
+  group: 'own',
+  seconds: 10,
+  last: null,
+} satisfies ListedDrill;
 const show = (shown: ListedDrill) =>
   mount(DrillDetails, { props: { drill: shown }, global: { stubs: { UiCodeEditor: true } } });
 async function press(button: string): Promise<void> {

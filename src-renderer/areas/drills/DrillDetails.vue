@@ -131,10 +131,18 @@ const remove = (id: string) =>
     <header>
       <h2 class="text-xl font-semibold">{{ script?.title ?? drill.title }}</h2>
       <p class="min-h-5 text-ink-muted">{{ script?.about }}</p>
-      <p v-if="!draft && drill.seconds !== null" class="flex flex-wrap items-center gap-x-4 pt-1 text-sm text-ink-muted">
+      <p
+        v-if="!draft && drill.seconds !== null"
+        class="flex flex-wrap items-center gap-x-4 pt-1 text-sm text-ink-muted"
+      >
         <span>{{ t('drills.takes', { duration: durationText(drill.seconds) }) }}</span>
         <span v-if="drill.last" class="flex items-center gap-1">
-          <component :is="summaryLooks[drill.last.summary].icon" class="size-4 shrink-0" :class="summaryLooks[drill.last.summary].tone" aria-hidden="true" />{{ resultText(drill.last) }}
+          <component
+            :is="summaryLooks[drill.last.summary].icon"
+            class="size-4 shrink-0"
+            :class="summaryLooks[drill.last.summary].tone"
+            aria-hidden="true"
+          />{{ resultText(drill.last) }}
         </span>
       </p>
     </header>

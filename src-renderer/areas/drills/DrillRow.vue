@@ -24,7 +24,10 @@ const last = computed(
     :aria-describedby="facts"
   >
     <span class="min-w-0 flex-1 break-words">{{ drill.title }}</span>
-    <span :id="facts" class="flex shrink-0 items-center gap-2 text-xs font-normal text-ink-muted tabular-nums">
+    <span
+      :id="facts"
+      class="flex shrink-0 items-center gap-2 text-xs font-normal text-ink-muted tabular-nums"
+    >
       <UiBadge v-if="isEdited" tone="neutral">{{ t('drills.edited') }}</UiBadge>
       <template v-else-if="drill.seconds !== null">{{ durationText(drill.seconds) }}</template>
       <span v-if="last" role="img" :aria-label="last.text" :data-hint="last.text">

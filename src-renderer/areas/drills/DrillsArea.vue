@@ -34,12 +34,21 @@ const shown = computed(() => all.value.find(({ id }) => id === drills.chosen) ??
 <template>
   <DrillProgress v-if="drills.run" :run="drills.run" />
   <div v-else class="flex h-full min-h-0">
-    <div class="w-80 max-w-1/3 shrink-0 overflow-y-auto border-r border-line bg-surface pb-2" role="group" :aria-label="t('drills.title')">
+    <div
+      class="w-80 max-w-1/3 shrink-0 overflow-y-auto border-r border-line bg-surface pb-2"
+      role="group"
+      :aria-label="t('drills.title')"
+    >
       <template v-for="{ name, listed } in groups" :key="name">
         <p class="px-3.5 pt-3 pb-1 text-xs font-semibold text-ink-muted">{{ t(`drills.group.${name}`) }}</p>
         <ul :aria-label="t(`drills.group.${name}`)">
           <li v-for="drill in listed" :key="drill.id">
-            <DrillRow :drill="drill" :is-shown="drill.id === shown?.id" :is-edited="drills.drafts.has(drill.id)" @click="drills.chosen = drill.id" />
+            <DrillRow
+              :drill="drill"
+              :is-shown="drill.id === shown?.id"
+              :is-edited="drills.drafts.has(drill.id)"
+              @click="drills.chosen = drill.id"
+            />
           </li>
         </ul>
       </template>

@@ -19,7 +19,7 @@ const sites = useSites();
 const options = patternNames.map((value) => ({ value, label: t(`patterns.name.${value}`) }));
 const pattern = ref('');
 watch(
-  () => sites.known.chosen.pattern,
+  () => sites.known.chosen?.pattern ?? 'discovery',
   (shown) => (pattern.value = shown),
   { immediate: true },
 );

@@ -16,6 +16,7 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiEmpty from '../../ui/UiEmpty.vue';
 import OpenPrefix from './OpenPrefix.vue';
+import PatternsOverview from './PatternsOverview.vue';
 import SiteList from './SiteList.vue';
 import SitePage from './SitePage.vue';
 import { patternIcons } from './state/icons';
@@ -28,13 +29,13 @@ const sites = useSites();
 const playgrounds = usePlaygrounds();
 const stopped = useStoppedCluster();
 
-const pattern = computed(() => sites.known.chosen.pattern);
+const pattern = computed(() => sites.known.chosen?.pattern ?? null);
 const playground = computed(() =>
-  sites.known.chosen.prefix === null ? playgrounds.of(pattern.value) : null,
+  pattern.value && sites.known.chosen?.prefix === null ? playgrounds.of(pattern.value) : null,
 );
-const prefix = computed(() => sites.known.chosen.prefix ?? playground.value?.prefix);
+const prefix = computed(() => sites.known.chosen?.prefix ?? playground.value?.prefix);
 const site = computed((): Site | null =>
-  prefix.value ? { pattern: pattern.value, prefix: prefix.value } : null,
+  pattern.value && prefix.value ? { pattern: pattern.value, prefix: prefix.value } : null,
 );
 </script>
 
@@ -44,14 +45,15 @@ const site = computed((): Site | null =>
     <div class="flex min-w-0 flex-1 flex-col">
       <StoppedCluster v-if="stopped" class="mx-3 mt-3 shrink-0" :cluster="stopped" />
       <UiBanner
-        v-if="!site && playgrounds.isOutdated(pattern)"
+        v-if="pattern && !site && playgrounds.isOutdated(pattern)"
         class="mx-3 mt-3 shrink-0"
         tone="info"
         :title="t('playground.outdated')"
         :text="t('playground.outdatedText')"
       />
+      <PatternsOverview v-if="!pattern" :connection="connection.ref" />
       <SitePage
-        v-if="site"
+        v-else-if="site"
         :key="JSON.stringify([site, !playground])"
         :connection="connection.ref"
         :site="site"

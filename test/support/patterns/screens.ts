@@ -29,7 +29,7 @@ export const patternScreens: readonly Screen[] = [
     await view.reads('was killed');
   }),
   screen('pattern-program', async (view) => {
-    await view.click('Program…');
+    await view.click('Show code');
     await view.reads('package main');
   }),
   screen('playground-config', async (view, { page }) => {

@@ -14,6 +14,7 @@ import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { compareTexts, shortened } from '../../../words/format';
 import { type ConfigEditor, MAX_VALUE_LENGTH } from './editor';
+import { problemText } from './problem-text';
 import { readingOf } from './reading';
 import SettingRow from './SettingRow.vue';
 
@@ -58,7 +59,17 @@ const first = computed(() => {
 });
 /** Nothing is saved unseen: edits show whatever the filter says. */
 const shown = computed(() => names.value.filter((name) => first.value.has(name) || editor.draftOf(name)));
-const otherProblems = computed(() => editor.problemsBeside(shown.value));
+const otherProblems = computed(() =>
+  editor.problemsBeside(shown.value).map(({ value, ...broken }) => {
+    const problem = problemText(broken);
+    if (value === undefined) return problem;
+    return t('patterns.config.refused', {
+      name: shortened(broken.name),
+      value: editor.briefly(value),
+      problem,
+    });
+  }),
+);
 
 /** A save that would break the JSON in these settings, while it waits for the user's answer. */
 const doubted = shallowRef<{ readonly names: string; readonly send: () => void } | null>(null);
@@ -182,9 +193,7 @@ const stages = computed(() =>
       <UiFailure v-if="editor.error" :error="editor.error" />
       <div v-else-if="editor.refusal" class="text-sm text-danger" role="alert">
         {{ t(`patterns.config.${editor.refusal.kind}`) }}
-        <p v-for="({ name, value, detail }, index) in otherProblems" :key="index">
-          {{ shortened(name) }} {{ value === undefined ? '' : `→ ${editor.briefly(value)}:` }} {{ detail }}
-        </p>
+        <p v-for="(problem, index) in otherProblems" :key="index">{{ problem }}</p>
       </div>
       <div v-if="editor.drafts.length > 0" class="flex flex-wrap gap-2">
         <UiButton

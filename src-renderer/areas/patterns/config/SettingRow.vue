@@ -14,6 +14,7 @@ import UiTextArea from '../../../ui/form/UiTextArea.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { shortened } from '../../../words/format';
 import { type ConfigEditor, MAX_VALUE_LENGTH } from './editor';
+import { problemText } from './problem-text';
 import { readingOf } from './reading';
 
 /** One setting, with the control that suits its type. A type that was only guessed warns and forbids nothing. */
@@ -68,7 +69,7 @@ const options = computed(() => {
     }))
   );
 });
-const problems = computed(() => editor.problemsOf(name));
+const problems = computed(() => editor.problemsOf(name).map(problemText));
 const row = useTemplateRef<HTMLElement>('row');
 watch(problems, ({ length }) => length > 0 && row.value?.scrollIntoView({ block: 'nearest' }), {
   flush: 'post',
@@ -147,7 +148,7 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
       @click="draft ? editor.undo(name) : editor.set(name, null)"
     />
     <div :id="`${id}-notes`" class="col-span-2 col-start-2 text-sm break-words">
-      <p v-for="{ detail } in problems" :key="detail" class="text-danger">{{ detail }}</p>
+      <p v-for="problem in problems" :key="problem" class="text-danger">{{ problem }}</p>
       <p v-if="draft && editor.isOvertaken(draft)" class="pt-1 text-warn">
         {{
           t(editor.isOfOtherHistory(draft) ? 'patterns.config.otherCluster' : 'patterns.config.theirs', {

@@ -14,7 +14,7 @@ enableAutoUnmount(afterEach);
 /** A form with a valid port, whose schema refuses each change. */
 function refusingForm() {
   setActivePinia(createPinia());
-  const problems = [{ name: 'port', detail: 'must be <= 65535' }];
+  const problems = [{ name: 'port', field: 'port', rule: 'maximum' as const, limit: '65535' }];
   fakeEngine.patterns.change.mockResolvedValue({ kind: 'invalid', problems });
   const state = sampleSite([sampleEntry({ name: 'port', value: '80' })]);
   const editor = useConfigEditor({ kind: 'remote', id: 'r' }, 'config/', () => state);
@@ -27,7 +27,7 @@ it('a refused rollback names the refused value, and does not mark the valid one'
   await flushPromises();
   expect(form.get('li textarea').attributes('aria-invalid')).not.toBe('true');
   expect(form.get('li').text()).not.toContain('65535');
-  expect(form.get('[role="alert"]').text()).toContain('port → 99999: must be <= 65535');
+  expect(form.get('[role="alert"]').text()).toContain('port → 99999: port must be at most 65535');
 });
 
 it('a refused edit is marked in its field', async () => {

@@ -9,7 +9,7 @@ import { useSites } from '../state/sites';
 /** The clients of a playground, below the ring of the cluster that they use. */
 const ClientCard = defineAsyncComponent(() => import('./ClientCard.vue'));
 const playgrounds = usePlaygrounds();
-const wanted = ref<string>(useSites().known.chosen.pattern);
+const wanted = ref<string>(useSites().known.chosen?.pattern ?? '');
 const shown = computed(
   () => playgrounds.all.find(({ pattern }) => pattern === wanted.value) ?? playgrounds.all[0],
 );

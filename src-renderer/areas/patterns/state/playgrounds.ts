@@ -1,10 +1,12 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ClientAction, ClientRole, Pattern } from '@shared/contract/playground';
 import { defineStore } from 'pinia';
-import { computed, reactive } from 'vue';
+import * as v from 'valibot';
+import { computed, reactive, watch } from 'vue';
 import { usePendingActions } from '../../../actions/pending-actions';
 import { useConnection } from '../../../connection/current';
 import { t } from '../../../i18n/text';
+import { keptOverReload } from '../../../navigation/kept';
 import { engine } from '../../../rpc/engine';
 import { useLiveOf } from '../../../rpc/live';
 import { showToast } from '../../../ui/overlays/toast';
@@ -26,6 +28,9 @@ export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
     const to = connection.ref;
     if (to) await run(nameOf(pattern, what), () => call({ connection: to, pattern }));
   };
+  const kept = keptOverReload('patterns.lessons', v.record(v.string(), v.string()), {});
+  const lessons = reactive(new Map(Object.entries(kept.value)));
+  watch(lessons, () => (kept.value = Object.fromEntries(lessons)));
 
   return {
     all,
@@ -33,7 +38,7 @@ export const usePlaygrounds = defineStore('patterns.playgrounds', () => {
     /** Whether it ended because the cluster went back or is another one. */
     isOutdated: (pattern: Pattern) => state.value?.outdated.includes(pattern) ?? false,
     /** The lesson that is open in each playground, by its prefix. */
-    lessons: reactive(new Map<string, string>()),
+    lessons,
     isBusy: (pattern: Pattern, what: 'start' | 'lesson') => busy(nameOf(pattern, what)),
     start: (pattern: Pattern) => on(pattern, 'start', (to) => engine.patterns.start(to)),
     stop: (pattern: Pattern) =>

@@ -10,6 +10,7 @@ import { useConnectionDialog } from '../../../connection/dialog';
 import { providePlaceParts } from '../../../navigation/place-parts';
 import { cancellableCalls } from '../../../rpc/cancellable';
 import { engine } from '../../../rpc/engine';
+import { compareTexts } from '../../../words/format';
 
 /** A site, or with no prefix the pattern's playground. */
 export interface Choice {
@@ -26,7 +27,8 @@ interface Target {
 
 interface Known {
   readonly target: Target | null;
-  readonly chosen: Choice;
+  /** null for the overview. */
+  readonly chosen: Choice | null;
   /** Those that the user has opened. They stay listed when their keys are gone. */
   readonly opened: readonly Site[];
   readonly found: readonly FoundSite[];
@@ -49,7 +51,7 @@ function restAfter(tookMs: number, beforeMs = 0): number {
 
 const AT_FIRST: Known = {
   target: null,
-  chosen: { pattern: 'discovery', prefix: null },
+  chosen: null,
   opened: [],
   found: [],
   search: 'none',
@@ -57,8 +59,8 @@ const AT_FIRST: Known = {
   error: null,
 };
 
-export const isSame = (one: Choice, other: Choice) =>
-  one.pattern === other.pattern && one.prefix === other.prefix;
+export const isSame = (one: Choice, other: Choice | null) =>
+  one.pattern === other?.pattern && one.prefix === other.prefix;
 
 /** Where each connection uses the patterns, and which site the window shows. */
 export const useSites = defineStore('patterns.sites', () => {
@@ -68,7 +70,18 @@ export const useSites = defineStore('patterns.sites', () => {
   const update = (to: ConnectionRef, change: Partial<Known>) =>
     void all.set(nameOf(to), { ...of(to), ...change });
   const known = computed(() => of(connection.ref));
+  /** What was found and what the user has opened, by pattern and prefix. */
+  const listed = computed(() => {
+    const { found, opened } = known.value;
+    const others = opened.filter((each) => !found.some((other) => isSame(each, other)));
+    return [...found, ...others.map((each) => ({ ...each, convention: null }))].sort(
+      (one, other) =>
+        patternNames.indexOf(one.pattern) - patternNames.indexOf(other.pattern) ||
+        compareTexts(one.prefix, other.prefix),
+    );
+  });
 
+  const showOverview = (to: ConnectionRef) => update(to, { chosen: null });
   function choose(to: ConnectionRef, { pattern, prefix }: Choice): void {
     const chosen = { pattern, prefix };
     const others = of(to).opened.filter((each) => !isSame(each, chosen));
@@ -125,17 +138,30 @@ export const useSites = defineStore('patterns.sites', () => {
   }
 
   providePlaceParts('patterns', {
-    now: () => {
-      const { pattern, prefix } = known.value.chosen;
+    now: (): Record<string, string> => {
+      const { chosen } = known.value;
+      if (!chosen) return {};
+      const { pattern, prefix } = chosen;
       return prefix === null ? { pattern } : { pattern, prefix };
     },
     steps: ['pattern', 'prefix'],
     show(parts, on) {
       const pattern = patternNames.find((each) => each === parts['pattern']);
       if (pattern) choose(on, v.is(site, parts) ? parts : { pattern, prefix: null });
+      else showOverview(on);
     },
   });
 
   /** `isAsking`: whether the dialog that opens a prefix is open. */
-  return { known, choose, search, refresh, cancelSearch, noteTarget, isAsking: useConnectionDialog() };
+  return {
+    known,
+    listed,
+    choose,
+    showOverview,
+    search,
+    refresh,
+    cancelSearch,
+    noteTarget,
+    isAsking: useConnectionDialog(),
+  };
 });
