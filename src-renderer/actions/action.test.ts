@@ -11,13 +11,13 @@ const readOnly = { readOnly: 'Read-only.' };
 
 function actions(run = vi.fn()): readonly Action<Thing>[] {
   return [
-    { id: 'copy', section: 'copy', title: ({ name }) => `Copy ${name}`, command: 'Copy', run },
+    { id: 'copy', section: 'copy', title: ({ name }) => `Copy ${name}`, command: () => 'Copy', run },
     { id: 'expand', section: 'folder', title: () => 'Expand', applies: ({ isFolder }) => isFolder, run },
     {
       id: 'rename',
       section: 'edit',
       title: () => 'Rename',
-      command: 'Rename',
+      command: () => 'Rename',
       writes: true,
       disabledReason: ({ name }) => (name === '' ? 'It has no name.' : null),
       run,

@@ -15,7 +15,7 @@ export interface Action<Subject> {
   /** Its name where the subject is visible. */
   readonly title: (subject: Subject) => string;
   /** Its name in the palette, where the subject is not visible. Without it, the action is not in the palette. */
-  readonly command?: string;
+  readonly command?: () => string;
   /** What it does, in a few words. */
   readonly hint?: (subject: Subject) => string;
   readonly icon?: Component;
@@ -103,7 +103,7 @@ export function commandsOf<S>(
     return [
       {
         id: `${area}.${action.id}`,
-        title: action.command,
+        title: action.command(),
         group,
         shortcut: action.shortcut,
         disabledReason: () => disabledReasonOf(action, subject, rules),

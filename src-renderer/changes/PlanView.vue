@@ -53,7 +53,7 @@ const filter = computed<Filter>(
 );
 
 const CHOICES: readonly Collisions[] = ['stop', 'skip', 'overwrite'];
-const choices = CHOICES.map((value) => ({ value, label: t(`changes.collisions.${value}`) }));
+const choices = computed(() => CHOICES.map((value) => ({ value, label: t(`changes.collisions.${value}`) })));
 const collisions = computed(() => {
   if (!asksCollisions || !('collisions' in request) || plan.counts.collision === 0) return null;
   const word = rowWord('collision', request.kind, plan.kind) === 'conflict' ? 'changed' : 'exist';

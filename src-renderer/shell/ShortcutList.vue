@@ -7,7 +7,7 @@ import UiDialog from '../ui/overlays/UiDialog.vue';
 
 /** The keys of all commands that make sense now, and those that every list understands. */
 const open = ref(false);
-registerCommands([
+registerCommands(() => [
   {
     id: 'help.shortcuts',
     title: t('shell.shortcuts.title'),
@@ -21,14 +21,14 @@ interface Key {
   readonly does: string;
   readonly keys: readonly string[];
 }
-const inLists: readonly Key[] = [
+const inLists = computed((): readonly Key[] => [
   { does: t('shell.shortcuts.move'), keys: ['↑', '↓', 'Page Up', 'Page Down', 'Home', 'End'] },
   { does: t('shell.shortcuts.open'), keys: ['Enter'] },
   { does: t('shell.shortcuts.several'), keys: ['Shift+↑', 'Shift+↓', shortcutText('Mod+A')] },
   { does: t('shell.shortcuts.copy'), keys: [shortcutText('Mod+C')] },
   { does: t('shell.shortcuts.menu'), keys: ['Shift+F10'] },
   { does: t('shell.shortcuts.search'), keys: ['a…z'] },
-];
+]);
 
 const groups = computed(() => {
   const all = new Map<string, Key[]>();
@@ -36,7 +36,7 @@ const groups = computed(() => {
     if (shortcut === undefined) continue;
     all.set(group, [...(all.get(group) ?? []), { does: title, keys: [shortcutText(shortcut)] }]);
   }
-  return [...all, [t('shell.shortcuts.lists'), inLists] as const];
+  return [...all, [t('shell.shortcuts.lists'), inLists.value] as const];
 });
 </script>
 

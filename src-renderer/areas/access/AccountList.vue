@@ -27,13 +27,14 @@ const emit = defineEmits<{ type: [] }>();
 const choice = useAccessChoice();
 
 type ColumnId = keyof AccountRow;
-const all: Column<ColumnId>[] = [
+const all = computed((): Column<ColumnId>[] => [
   { id: 'name', title: t('access.name'), width: 140, grows: 1, names: true, sorts: true },
   { id: 'has', title: t(`access.${kind}.has`), width: 140, grows: 2, sorts: true },
-];
-if (kind === 'role')
-  all.push({ id: 'users', title: t('access.role.users'), width: 56, figures: true, sorts: true });
-const columns = useColumns(`${kind}s`, () => all, { by: 'name', descending: false });
+  ...(kind === 'role'
+    ? [{ id: 'users' as const, title: t('access.role.users'), width: 56, figures: true, sorts: true }]
+    : []),
+]);
+const columns = useColumns(`${kind}s`, () => all.value, { by: 'name', descending: false });
 
 function cellOf(row: AccountRow, column: ColumnId): CopiedCell {
   return column === 'users'

@@ -52,11 +52,13 @@ onMounted(() => {
   input?.select();
 });
 
-const colours = connectionColours.map((value) => ({
-  value,
-  label: t(`connections.colour.${value}`),
-  colour: colourOf(value),
-}));
+const colours = computed(() =>
+  connectionColours.map((value) => ({
+    value,
+    label: t(`connections.colour.${value}`),
+    colour: colourOf(value),
+  })),
+);
 function chooseColour(name: string): void {
   const colour = connectionColours.find((each) => each === name);
   if (colour) emit('change', { colour });

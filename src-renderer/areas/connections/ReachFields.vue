@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { connectionAccess } from '@shared/contract/connections';
 import { PRESET_START } from '@shared/contract/kubernetes-presets';
+import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiField from '../../ui/form/UiField.vue';
 import UiSelect from '../../ui/form/UiSelect.vue';
@@ -17,10 +18,10 @@ const { form, errors, secretsKept } = defineProps<{
 const emit = defineEmits<{ change: [part: Partial<ConnectionForm>] }>();
 
 const KINDS = ['direct', 'ssh', 'system-ssh', 'socks5', 'http-proxy', 'kubectl'] as const;
-const routes = [
+const routes = computed(() => [
   ...KINDS.map((value) => ({ value, label: t(`routes.kinds.${value}`) })),
   { value: 'kubernetes', label: t('routes.kinds.kubernetes'), hint: t('routes.kubernetesHint') },
-];
+]);
 function changeRoute(part: Partial<RouteForm>): void {
   emit('change', { route: { ...form.route, ...part } });
 }
@@ -45,7 +46,9 @@ function chooseRoute(chosen: string): void {
     });
 }
 
-const accesses = connectionAccess.options.map((value) => ({ value, label: t(`guards.access.${value}`) }));
+const accesses = computed(() =>
+  connectionAccess.options.map((value) => ({ value, label: t(`guards.access.${value}`) })),
+);
 function chooseAccess(chosen: string): void {
   const access = connectionAccess.options.find((each) => each === chosen);
   if (access) emit('change', { access });

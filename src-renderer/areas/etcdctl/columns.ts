@@ -19,8 +19,8 @@ const looks: Readonly<Record<CommandColumn, Omit<Column<string>, 'id' | 'title'>
 
 /** The columns of the etcdctl log. */
 export function useCommandColumns(): ListColumns<CommandColumn> {
-  const columns = commandColumns.map((id) => ({ id, title: t(`etcdctl.column.${id}`), ...looks[id] }));
-  return useColumns('etcdctl', () => columns);
+  const columns = () => commandColumns.map((id) => ({ id, title: t(`etcdctl.column.${id}`), ...looks[id] }));
+  return useColumns('etcdctl', columns);
 }
 
 /** How a command ended, as a sentence. */

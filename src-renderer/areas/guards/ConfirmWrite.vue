@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { WriteAction, WriteQuestion } from '@shared/contract/base/writes';
-import { onScopeDispose } from 'vue';
+import { computed, onScopeDispose } from 'vue';
 import { isShortcut, shortcutText } from '../../actions/shortcut';
 import ClusterLine from '../../connection/ClusterLine.vue';
 import { t } from '../../i18n/text';
@@ -25,14 +25,15 @@ const DELETING: readonly WriteAction[] = [
 const LASTING: readonly WriteAction[] = ['keepAlive', 'workload', 'playground'];
 const deletes = DELETING.includes(action);
 const destroys = deletes || action === 'compact' || keys.some(({ after }) => after === null);
-const counted =
+const counted = computed(() =>
   count !== null && keys.length === 0
     ? t(
         action === 'revokeLeases' ? 'guards.confirm.leases' : 'guards.confirm.count',
         { n: formatNumber(count) },
         count,
       )
-    : null;
+    : null,
+);
 
 /** Before the diff's editor, which has its own use for these keys. */
 function onKeydown(event: KeyboardEvent): void {

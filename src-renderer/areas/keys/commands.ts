@@ -11,7 +11,7 @@ export function registerKeyCommands(): void {
   const connection = useConnection();
   const past = usePast();
   const searches = useSearches();
-  registerCommands([
+  registerCommands(() => [
     {
       id: 'keys.goTo',
       group: t('keys.command.group'),

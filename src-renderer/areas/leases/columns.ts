@@ -23,13 +23,14 @@ const looks: Readonly<Record<LeaseColumn, Omit<Column<string>, 'id' | 'title'>>>
 /** The columns of the leases of a connection; those that end first come first. */
 export function useLeaseColumns(): ListColumns<LeaseColumn> {
   const sorts: readonly string[] = leaseSorts;
-  const columns = leaseColumns.map((id) => ({
-    id,
-    title: t(`leases.column.${id}`),
-    sorts: sorts.includes(id),
-    ...looks[id],
-  }));
-  return useColumns('leases', () => columns, { by: 'remaining', descending: false });
+  const columns = () =>
+    leaseColumns.map((id) => ({
+      id,
+      title: t(`leases.column.${id}`),
+      sorts: sorts.includes(id),
+      ...looks[id],
+    }));
+  return useColumns('leases', columns, { by: 'remaining', descending: false });
 }
 
 /** How many keys a lease has, in words; '' while it is not known. */

@@ -81,7 +81,7 @@ export function useClusterActions(): Actions<Cluster> {
   ): Action<Cluster> => ({
     ...action,
     id: about,
-    command: t(`local.command.${about}`),
+    command: () => t(`local.command.${about}`),
     disabledReason: (cluster) =>
       clusters.whyWait(about, cluster.id) ?? action.disabledReason?.(cluster) ?? null,
     run: ({ id }) => (clusters.asking = { about, cluster: id }),
@@ -92,7 +92,7 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'start',
       section: 'process',
       title: () => t('local.header.start'),
-      command: t('local.command.start'),
+      command: () => t('local.command.start'),
       icon: Play,
       applies: (cluster) => !isRunning(cluster),
       run: ({ id }) => void clusters.start(id),
@@ -101,7 +101,7 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'startRest',
       section: 'process',
       title: () => t('local.header.startRest'),
-      command: t('local.command.startRest'),
+      command: () => t('local.command.startRest'),
       icon: Play,
       applies: (cluster) => isRunning(cluster) && stoppedNodes(cluster).length > 0,
       // etcd takes in one new member at a time, and the start of the whole cluster waits for each.
@@ -114,7 +114,7 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'resumeAll',
       section: 'process',
       title: () => t('local.command.resumeAll'),
-      command: t('local.command.resumeAll'),
+      command: () => t('local.command.resumeAll'),
       icon: actionIcons.resume,
       applies: (cluster) => pausedNodes(cluster).length > 0,
       run: (cluster) => {
@@ -125,7 +125,7 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'killLeader',
       section: 'process',
       title: () => t('local.header.killLeader'),
-      command: t('local.command.killLeader'),
+      command: () => t('local.command.killLeader'),
       hint: () => t('local.header.killLeaderHint', { node: leader.value?.name ?? '' }),
       icon: actionIcons.kill,
       destroys: true,
@@ -143,7 +143,7 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'stop',
       section: 'process',
       title: () => t('local.header.stop'),
-      command: t('local.command.stop'),
+      command: () => t('local.command.stop'),
       icon: Square,
       disabledReason: (cluster) => (isRunning(cluster) ? null : t('local.header.notRunning')),
       run: ({ id, nodes }) => {
@@ -203,7 +203,7 @@ export function useClusterActions(): Actions<Cluster> {
       id: 'heal',
       section: 'links',
       title: () => t('local.faults.healAll'),
-      command: t('local.faults.healAll'),
+      command: () => t('local.faults.healAll'),
       icon: PlugZap,
       applies: ({ faults }) => faults.length > 0,
       run: ({ id }) => void clusters.heal(id, null),

@@ -31,20 +31,20 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
   const nodeActions = useNodeActions();
   const factsOf = useNodeFacts();
 
-  const kept: HeaderBadge = {
+  const kept = (): HeaderBadge => ({
     id: 'kept',
     tone: 'accent',
     icon: Endless,
     text: t('local.header.kept'),
     hint: t('local.header.keptHint'),
-  };
-  const shared: HeaderBadge = {
+  });
+  const shared = (): HeaderBadge => ({
     id: 'shared',
     tone: 'danger',
     icon: Users,
     text: t('local.header.shared'),
     hint: t('local.header.sharedHint'),
-  };
+  });
 
   /** The nodes run, and tell the rest only to users. The story already says when there is no leader to sign in with. */
   const refusal = computed(
@@ -64,8 +64,8 @@ function useLocalCluster(): ReturnType<ClusterKind['use']> {
       menu: actions.menu(shown, menuOfCluster),
       badges: [
         ...securityBadges(shown),
-        ...(shown.keepRunning ? [kept] : []),
-        ...(shown.isShared ? [shared] : []),
+        ...(shown.keepRunning ? [kept()] : []),
+        ...(shown.isShared ? [shared()] : []),
       ],
       story: storyLines(shown, members.state, news.value !== null),
       ringLabel: t('members.ring.label', { name }),

@@ -19,8 +19,8 @@ const looks: Readonly<Record<LogColumn, Omit<Column<string>, 'id' | 'title'>>> =
 
 /** The columns of the log. The node is one of them while there are several. */
 export function useLogColumns(hasNodes: () => boolean): ListColumns<LogColumn> {
-  const columns = logColumns.map((id) => ({ id, title: t(`logs.column.${id}`), ...looks[id] }));
-  return useColumns('logs', () => columns.filter(({ id }) => id !== 'node' || hasNodes()));
+  const columns = () => logColumns.map((id) => ({ id, title: t(`logs.column.${id}`), ...looks[id] }));
+  return useColumns('logs', () => columns().filter(({ id }) => id !== 'node' || hasNodes()));
 }
 
 /** A cell as it is copied. */

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { useAreas } from '../../navigation/area';
 import { CLUSTER_TABS, clusterTabNamed, openClusterTab, shownClusterTab } from '../../navigation/cluster-tab';
@@ -8,10 +9,10 @@ import UiTabs from '../../ui/UiTabs.vue';
 const added = useAreas()
   .flatMap(({ clusterTab }) => clusterTab ?? [])
   .sort((one, other) => CLUSTER_TABS.indexOf(one.id) - CLUSTER_TABS.indexOf(other.id));
-const tabs = [
+const tabs = computed(() => [
   { id: 'overview', label: t('members.tabs.overview') },
   ...added.map(({ id, title }) => ({ id, label: t(title) })),
-];
+]);
 </script>
 
 <template>

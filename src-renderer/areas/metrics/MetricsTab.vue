@@ -32,17 +32,21 @@ const hasFigures = computed(() =>
   members.value.some((member) => member.valuesOf('size').some((value) => value !== null)),
 );
 
-const ranges = [5, 15, 60].map((count) => ({ value: String(count), label: t('metrics.minutes', { count }) }));
+const ranges = computed(() =>
+  [5, 15, 60].map((count) => ({ value: String(count), label: t('metrics.minutes', { count }) })),
+);
 const minutes = ref('5');
 const spanMs = computed(() => Number(minutes.value) * 60_000);
 const marks = computed(() => {
   const from = (state.value?.times.at(-1) ?? 0) - spanMs.value;
   return state.value?.marks.filter(({ at }) => at >= from) ?? [];
 });
-const pace = t('metrics.pace', {
-  every: formatMs(METRICS_TIMES.shown),
-  span: t('metrics.minutes', { count: METRICS_TIMES.verdict / 60_000 }),
-});
+const pace = computed(() =>
+  t('metrics.pace', {
+    every: formatMs(METRICS_TIMES.shown),
+    span: t('metrics.minutes', { count: METRICS_TIMES.verdict / 60_000 }),
+  }),
+);
 </script>
 
 <template>

@@ -16,7 +16,9 @@ import { LANGUAGES, programOf } from './programs';
 const { site } = defineProps<{ site: Site }>();
 const connection = useConnection();
 const open = ref(false);
-const options = LANGUAGES.map((value) => ({ value, label: t(`patterns.program.names.${value}`) }));
+const options = computed(() =>
+  LANGUAGES.map((value) => ({ value, label: t(`patterns.program.names.${value}`) })),
+);
 const language = ref<(typeof LANGUAGES)[number]>('go');
 const code = ref('');
 const mayBeSecured = computed(

@@ -62,10 +62,10 @@ const journal = computed(() =>
   })),
 );
 
-const tabs = [
+const tabs = computed(() => [
   ...(playground ? [{ id: 'journal', label: t('playground.journal') }] : []),
   { id: 'changes', label: t('patterns.history.title') },
-];
+]);
 const tab = ref('changes');
 // Each lesson opens the tab that it speaks of.
 watch(

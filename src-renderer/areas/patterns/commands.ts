@@ -10,20 +10,20 @@ import { useSites } from './state/sites';
 export function registerPatternCommands(): void {
   const connection = useConnection();
   const sites = useSites();
-  const common = {
+  const common = () => ({
     group: t('patterns.title'),
     searchOnly: true,
     enabled: () => connection.ref !== null && !connection.snapshot,
-  };
-  registerCommands([
+  });
+  registerCommands(() => [
     ...patternNames.map((pattern) => ({
-      ...common,
+      ...common(),
       id: `patterns.${pattern}`,
       title: t('playground.of', { pattern: t(`patterns.name.${pattern}`) }),
       run: () => openPlace({ area: 'patterns', connection: connection.ref, parts: { pattern } }),
     })),
     {
-      ...common,
+      ...common(),
       id: 'patterns.open',
       title: t('patterns.open.command'),
       run: () => {

@@ -27,7 +27,7 @@ export function registerUpdateCommand(): void {
     openArea('settings');
     void checkForUpdates();
   };
-  registerCommands([
+  registerCommands(() => [
     { id: 'settings.updates', title: t('settings.updates.check'), group: t('settings.title'), run },
   ]);
 }

@@ -16,7 +16,7 @@ export function useSnapshotActions(): Actions<Connection> {
       id: 'clone',
       section: 'clone',
       title: () => t('snapshots.clone.action'),
-      command: t('snapshots.clone.command'),
+      command: () => t('snapshots.clone.command'),
       icon: CopyPlus,
       applies: ({ kind }) => kind !== 'local',
       // etcd gives its snapshot only to root.
@@ -27,7 +27,7 @@ export function useSnapshotActions(): Actions<Connection> {
       id: 'close',
       section: 'close',
       title: () => t('snapshots.close'),
-      command: t('snapshots.closeCommand'),
+      command: () => t('snapshots.closeCommand'),
       icon: X,
       applies: ({ kind }) => kind === 'snapshot',
       run: ({ ref }) => {

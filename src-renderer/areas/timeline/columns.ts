@@ -20,13 +20,14 @@ const looks: Readonly<Record<MomentColumn, Omit<Column<string>, 'id' | 'title'>>
 
 /** The columns of the list of events. */
 export function useMomentColumns(): ListColumns<MomentColumn> {
-  const columns = momentColumns.map((id) => ({
-    id,
-    title: t(`timeline.column.${id}`),
-    ...(id === 'after' && { hint: t('timeline.columnHint.after') }),
-    ...looks[id],
-  }));
-  return useColumns('timeline', () => columns);
+  const columns = () =>
+    momentColumns.map((id) => ({
+      id,
+      title: t(`timeline.column.${id}`),
+      ...(id === 'after' && { hint: t('timeline.columnHint.after') }),
+      ...looks[id],
+    }));
+  return useColumns('timeline', columns);
 }
 
 /** A cell as it is shown and copied. */

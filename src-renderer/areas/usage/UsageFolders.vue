@@ -19,7 +19,7 @@ import UsageTreemap from './UsageTreemap.vue';
 const { connection, scan } = defineProps<{ connection: ConnectionRef; scan: UsageScan }>();
 const { opened, folder, error, enter, goUpTo, rankBy } = useOpenedFolder(connection, () => scan);
 
-const options = measures.map((value) => ({ value, label: t(`usage.measure.${value}`) }));
+const options = computed(() => measures.map((value) => ({ value, label: t(`usage.measure.${value}`) })));
 const by = computed({
   get: (): string => opened.value.by,
   set: (name) => rankBy(measures.find((each) => each === name) ?? 'bytes'),

@@ -17,11 +17,26 @@ const alerts = useAlerts();
 const isSaving = ref(false);
 const count = computed(() => alerts.of(watch.id).length);
 
-const group = t('watch.command.group');
-registerCommands([
-  { id: 'watch.summary', group, title: t('watch.command.summary'), run: () => watches.togglePane('summary') },
-  { id: 'watch.alerts', group, title: t('watch.command.alerts'), run: () => watches.togglePane('alerts') },
-  { id: 'watch.save', group, title: t('watch.command.save'), run: () => (isSaving.value = true) },
+const group = computed(() => t('watch.command.group'));
+registerCommands(() => [
+  {
+    id: 'watch.summary',
+    group: group.value,
+    title: t('watch.command.summary'),
+    run: () => watches.togglePane('summary'),
+  },
+  {
+    id: 'watch.alerts',
+    group: group.value,
+    title: t('watch.command.alerts'),
+    run: () => watches.togglePane('alerts'),
+  },
+  {
+    id: 'watch.save',
+    group: group.value,
+    title: t('watch.command.save'),
+    run: () => (isSaving.value = true),
+  },
 ]);
 </script>
 

@@ -22,8 +22,8 @@ const looks: Readonly<Record<EventColumn, Omit<Column<string>, 'id' | 'title'>>>
 
 /** The columns of every watch log. */
 export function useEventColumns(): ListColumns<EventColumn> {
-  const columns = eventColumns.map((id) => ({ id, title: t(`watch.column.${id}`), ...looks[id] }));
-  return useColumns('watch', () => columns);
+  const columns = () => eventColumns.map((id) => ({ id, title: t(`watch.column.${id}`), ...looks[id] }));
+  return useColumns('watch', columns);
 }
 
 /** A cell as it is copied. What happened to the watch itself stands in the column of the key. */

@@ -52,7 +52,7 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       id: 'restore',
       section: 'restore',
       title: () => t('history.watch.restore'),
-      command: t('history.watch.restore'),
+      command: () => t('history.watch.restore'),
       icon: RotateCcw,
       writes: true,
       needs: () => toWriteIn(),
@@ -65,7 +65,7 @@ export function useEventActions(watch: () => string, open: (row: EventRow) => vo
       section: 'restore',
       title: ({ group }) =>
         group ? t('history.watch.undoCounted', { n: formatNumber(group.count) }) : t('history.watch.undo'),
-      command: t('history.watch.undo'),
+      command: () => t('history.watch.undo'),
       icon: Undo2,
       writes: true,
       needs: () => toWriteIn(),

@@ -20,7 +20,9 @@ const { route, saved, errors } = defineProps<{
 }>();
 const emit = defineEmits<{ change: [part: Partial<RouteForm>] }>();
 
-const presets = kubernetesKinds.map((value) => ({ value, label: t(`routes.preset.kinds.${value}`) }));
+const presets = computed(() =>
+  kubernetesKinds.map((value) => ({ value, label: t(`routes.preset.kinds.${value}`) })),
+);
 function choosePreset(chosen: string): void {
   const preset = kubernetesKinds.find((each) => each === chosen);
   if (preset) emit('change', { preset });

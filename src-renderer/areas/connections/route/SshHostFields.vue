@@ -52,7 +52,9 @@ const hint = computed(() => {
     : t('routes.ssh.configured', { address });
 });
 
-const signIns = sshSignIns.map((value) => ({ value, label: t(`routes.ssh.signIns.${value}`) }));
+const signIns = computed(() =>
+  sshSignIns.map((value) => ({ value, label: t(`routes.ssh.signIns.${value}`) })),
+);
 function chooseSignIn(chosen: string): void {
   const signIn = sshSignIns.find((each) => each === chosen);
   // A passphrase must not be sent to the host as a password.

@@ -69,11 +69,13 @@ const secretsLabel = computed(() =>
     ? t('transfer.secrets.found', { key: withMarks(shortenedToEnd(toText(secret.answer.value))) })
     : t('transfer.secrets.possible'),
 );
-const secretOptions = (['mask', 'include'] as const).map((value) => ({
-  value,
-  label: t(`transfer.secrets.${value}`),
-  hint: t(`transfer.secrets.${value}Hint`),
-}));
+const secretOptions = computed(() =>
+  (['mask', 'include'] as const).map((value) => ({
+    value,
+    label: t(`transfer.secrets.${value}`),
+    hint: t(`transfer.secrets.${value}Hint`),
+  })),
+);
 
 function fileName(): string {
   const words = `${shown.name} ${toText(source.prefix)}`.match(/[\p{L}\p{N}_]+/gu) ?? ['keys'];

@@ -69,7 +69,7 @@ const subject = computed((): KeySubject => {
   return open ? { ...open, exists: true } : ALL_KEYS;
 });
 const leave = () => past.show(connection, null);
-registerCommands([
+registerCommands(() => [
   { id: 'keys.backToNow', group: t('keys.command.group'), title: t('history.past.backCommand'), run: leave },
 ]);
 </script>

@@ -28,10 +28,12 @@ const { connection, path, row, isCurrent, exists, revisionOf } = defineProps<{
 }>();
 
 const against = ref('previous');
-const options = (['previous', 'current'] as const).map((value) => ({
-  value,
-  label: t(`history.compare.${value}`),
-}));
+const options = computed(() =>
+  (['previous', 'current'] as const).map((value) => ({
+    value,
+    label: t(`history.compare.${value}`),
+  })),
+);
 const nameOf = (kv: KeyValue | null) =>
   kv
     ? t('history.version', { version: formatNumber(kv.version), revision: formatNumber(kv.modRevision) })

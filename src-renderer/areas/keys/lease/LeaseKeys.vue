@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { ConnectionSource } from '@shared/contract/sources';
-import { onScopeDispose, useId } from 'vue';
+import { computed, onScopeDispose, useId } from 'vue';
 import { useAttempt } from '../../../actions/attempt';
 import { openReview } from '../../../changes/review';
 import ClusterLine from '../../../connection/ClusterLine.vue';
@@ -25,13 +25,13 @@ const open = defineModel<boolean>('open', { required: true });
 const form = useId();
 const { text, ttl, ttlError, lease } = useLeaseInput();
 const { busy, error, attempt } = useAttempt();
-const title = t('selection.lease.title', { n: formatNumber(count) }, count);
+const title = computed(() => t('selection.lease.title', { n: formatNumber(count) }, count));
 const closed = new AbortController();
 onScopeDispose(() => closed.abort());
 
 function review(id: string | null): void {
   open.value = false;
-  openReview({ title, request: { kind: 'lease', source, lease: id } });
+  openReview({ title: title.value, request: { kind: 'lease', source, lease: id } });
 }
 
 async function submit(): Promise<void> {

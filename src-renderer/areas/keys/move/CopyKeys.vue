@@ -28,10 +28,11 @@ const form = useId();
 const from = source.prefix;
 const delimiters = useKeys().view?.delimiters.value ?? [];
 const isFolder = count === undefined;
-const title =
+const title = computed(() =>
   count === undefined
     ? t('contents.duplicate.title')
-    : t('selection.copy.title', { n: formatNumber(count) }, count);
+    : t('selection.copy.title', { n: formatNumber(count) }, count),
+);
 const target = shallowRef(presentOf(connection));
 const text = ref(toText(from));
 const keepLeases = ref(!isFolder);
@@ -48,7 +49,7 @@ function submit(): void {
   if (typeof to.value === 'string') return;
   open.value = false;
   openReview({
-    title,
+    title: title.value,
     request: {
       kind: 'copy',
       source,

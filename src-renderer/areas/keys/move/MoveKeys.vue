@@ -41,7 +41,7 @@ const form = useId();
 
 const from = source.prefix;
 const delimiters = view?.delimiters.value ?? [];
-const title = t(`selection.move.title.${of}`, { n: formatNumber(count) }, count);
+const title = computed(() => t(`selection.move.title.${of}`, { n: formatNumber(count) }, count));
 /** The last part of the name is selected, as in a file manager. */
 const nameStart = of === 'selection' ? 0 : toText(prefixOf(from.subarray(0, -1), delimiters)).length;
 const text = ref(toText(from));
@@ -57,7 +57,7 @@ function submit(): void {
   const move = { connection, from, to: to.value, isKey: of === 'key' };
   open.value = false;
   openReview({
-    title,
+    title: title.value,
     request: { kind: 'move', source, to: move.to, collisions: 'stop' },
     onApplied() {
       onMoved?.();

@@ -62,7 +62,9 @@ const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
 const KeyHistory = defineAsyncComponent(() => import('../history/KeyHistory.vue'));
 const shownTab = useKeyTab();
-const tabs = (['value', 'history'] as const).map((id) => ({ id, label: t(`history.tabs.${id}`) }));
+const tabs = computed(() =>
+  (['value', 'history'] as const).map((id) => ({ id, label: t(`history.tabs.${id}`) })),
+);
 const refusal = computed(() => (connection.at === undefined ? writeRefusal(toWriteKey(path)) : null));
 const isReadOnly = computed(() => refusal.value !== null || connection.at !== undefined);
 

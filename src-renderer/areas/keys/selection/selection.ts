@@ -72,7 +72,7 @@ export function provideSelection(
     id,
     section: look.destroys ? 'remove' : 'change',
     title: () => counted(`selection.menu.${id}`),
-    command: t(`selection.command.${id}`),
+    command: () => t(`selection.command.${id}`),
     ...look,
     ...(look.writes && { needs: () => toWriteIn() }),
     disabledReason,

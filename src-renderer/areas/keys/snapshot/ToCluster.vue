@@ -23,7 +23,7 @@ const { connection, subject, kind } = defineProps<{
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const [form, all] = [useId(), useConnection()];
-const title = t(`snapshots.bringBack.title.${kind}`, { name: all.name });
+const title = computed(() => t(`snapshots.bringBack.title.${kind}`, { name: all.name }));
 
 const clusters = computed(() => all.connections.filter((each) => each.kind !== 'snapshot'));
 const options = computed(() => clusters.value.map((each) => ({ value: nameOf(each.ref), label: each.name })));
@@ -56,7 +56,7 @@ function submit(): void {
   const target = { connection: cluster.value.ref, prefix: place.value.target };
   open.value = false;
   openReview({
-    title,
+    title: title.value,
     request: { kind, source: sourceAt(place.value.source), target, remove: kind === 'compare' },
   });
 }

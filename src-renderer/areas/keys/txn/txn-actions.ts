@@ -14,7 +14,7 @@ export function useTxnActions(): readonly KeyAction[] {
     {
       id: 'transaction',
       title: () => t('txn.action'),
-      forAll: t('txn.action'),
+      forAll: () => t('txn.action'),
       hint: () => t('txn.hint'),
       icon: GitFork,
       section: 'new',

@@ -19,7 +19,7 @@ const named = (id: 'load' | 'save' | 'saveDecoded') => ({
   id: `file.${id}`,
   section: 'file',
   title: () => t(`values.file.${id}`),
-  command: t(`values.file.${id}`),
+  command: () => t(`values.file.${id}`),
 });
 async function load(seen: KeyValue): Promise<void> {
   const value = await loadValue();

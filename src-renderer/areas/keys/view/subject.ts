@@ -33,5 +33,5 @@ export const SECTIONS = [
 export interface KeyAction extends Action<KeySubject> {
   readonly section: (typeof SECTIONS)[number];
   /** Its name when it runs on `ALL_KEYS`, which the tree's own menu and the palette then offer. */
-  readonly forAll?: string;
+  readonly forAll?: () => string;
 }

@@ -14,10 +14,10 @@ const errorId = useId();
 
 const USUAL = ['1', '3', '5'];
 const other = ref(size === null || !USUAL.includes(String(size)));
-const options = [
+const options = computed(() => [
   ...USUAL.map((value) => ({ value, label: value })),
   { value: '', label: t('local.create.other') },
-];
+]);
 const choice = computed(() => (other.value ? '' : String(size)));
 
 function choose(value: string): void {

@@ -15,10 +15,12 @@ const { draft, errors } = defineProps<{
 }>();
 const emit = defineEmits<{ change: [part: Partial<TuningDraft>] }>();
 
-const modes = (['off', 'periodic', 'revision'] as const).map((value) => ({
-  value,
-  label: t(`local.create.compactionMode.${value}`),
-}));
+const modes = computed(() =>
+  (['off', 'periodic', 'revision'] as const).map((value) => ({
+    value,
+    label: t(`local.create.compactionMode.${value}`),
+  })),
+);
 const units = [
   { value: 'MiB', label: 'MiB' },
   { value: 'GiB', label: 'GiB' },

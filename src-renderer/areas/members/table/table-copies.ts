@@ -48,16 +48,16 @@ export function useTableCopies(table: () => Table): { readonly menu: ComputedRef
       return { ...words, enabled: () => !isEmpty(), run: () => copy(form) };
     }),
   );
-  const hints: Partial<Record<CopyForm, string>> = {
+  const hints = (): Partial<Record<CopyForm, string>> => ({
     table: t('members.table.copyTableHint'),
     json: t('members.table.copyJsonHint'),
-  };
+  });
   const menu = computed(() =>
     forms.map(({ form, name }): MenuItem => ({
       kind: 'item',
       id: form,
       label: t(`members.table.${name}`),
-      hint: hints[form],
+      hint: hints()[form],
       run: () => copy(form),
     })),
   );

@@ -24,10 +24,12 @@ const members = useMembers();
 
 const { pattern, prefix } = playground;
 const all: readonly Lesson[] = lessons[pattern];
-const tabs = all.map(({ id }, index) => ({
-  id,
-  label: `${index + 1}. ${t(`playground.lesson.${id}.title`)}`,
-}));
+const tabs = computed(() =>
+  all.map(({ id }, index) => ({
+    id,
+    label: `${index + 1}. ${t(`playground.lesson.${id}.title`)}`,
+  })),
+);
 const open = computed({
   get: () => playgrounds.lessons.get(prefix) ?? lessons[pattern][0].id,
   set: (id) => playgrounds.lessons.set(prefix, id),

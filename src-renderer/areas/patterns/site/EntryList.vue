@@ -18,7 +18,7 @@ import { clockOf, queueOf } from './words';
 /** The instances of a service, or the queue of an election or a lock. */
 const { site, state } = defineProps<{ site: Site; state: SiteState }>();
 
-const looks = {
+const looks = computed(() => ({
   service: { width: 64, grows: 1, sorts: true },
   address: { width: 150, grows: 3, sorts: true, names: true },
   metadata: { width: 100, grows: 3 },
@@ -28,15 +28,15 @@ const looks = {
   left: { width: 96 },
   since: { width: 110, hint: t('patterns.columnHint.since') },
   key: { width: 160, grows: 2, extra: true },
-};
-type Id = keyof typeof looks;
+}));
+type Id = keyof typeof looks.value;
 const ofQueue: readonly Id[] = isSingleKey(site)
   ? ['place', 'who', 'left', 'key']
   : ['place', 'who', 'token', 'left', 'since', 'key'];
 const ids: readonly Id[] =
   site.pattern === 'discovery' ? ['service', 'address', 'left', 'since', 'metadata', 'key'] : ofQueue;
 const columns = useColumns(site.pattern, () =>
-  ids.map((id) => ({ id, title: t(`patterns.column.${id}`), ...looks[id] })),
+  ids.map((id) => ({ id, title: t(`patterns.column.${id}`), ...looks.value[id] })),
 );
 
 const keyOf = ({ name }: SiteEntry) => site.prefix + name;

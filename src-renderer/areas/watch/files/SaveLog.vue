@@ -22,11 +22,13 @@ const filter = useWatchFilter();
 const form = useId();
 const { busy, error, attempt } = useAttempt({ isOpen: () => open.value });
 
-const options = filePurposes.map((value) => ({
-  value,
-  label: t(`watch.file.purposes.${value}`),
-  hint: t(`watch.file.hints.${value}`),
-}));
+const options = computed(() =>
+  filePurposes.map((value) => ({
+    value,
+    label: t(`watch.file.purposes.${value}`),
+    hint: t(`watch.file.hints.${value}`),
+  })),
+);
 const chosen = ref('export');
 const purpose = computed<FilePurpose>(() => filePurposes.find((each) => each === chosen.value) ?? 'export');
 const replaces = computed(() =>

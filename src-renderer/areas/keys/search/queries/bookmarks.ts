@@ -43,7 +43,7 @@ export function useFindActions(): readonly KeyAction[] {
       section: 'find',
       title: (subject) =>
         t(bookmarks.has(markOf(subject)) ? 'search.bookmarks.remove' : 'search.bookmarks.add'),
-      command: t('search.bookmarks.command'),
+      command: () => t('search.bookmarks.command'),
       icon: Star,
       run: (subject) => bookmarks.toggle(markOf(subject)),
     },
