@@ -128,6 +128,10 @@ export const clusters = {
     noFileNext: 'Give a version, or the path of an etcd or its folder.',
     orPath: 'To use an etcd that you have, give its path with --etcd.',
     downloading: (version: string, host: string) => `Downloading etcd ${version} from ${host}.`,
+    stillRuns: (name: string) =>
+      `“${name}” was not stopped, so its nodes may still run. To stop them, run “quorate down --name ${typed(name)}”.`,
+    partlyRuns: (name: string, running: number) =>
+      `“${name}” still has ${nodes(running)} running. To try again, run “quorate up --name ${typed(name)}”. To stop it, run “quorate down --name ${typed(name)}”.`,
     cancelled: 'The download was cancelled in the window.',
   },
 

@@ -11,8 +11,7 @@ export interface StoredFileOptions<T extends object> {
   readonly path: string;
   readonly format: FileFormat<T>;
   /** The name of the content in the log and in NOT_PERMITTED. */
-  readonly what:
-    'settings' | 'preferences' | 'connections' | 'jobs' | 'schemas' | 'bookmarks' | 'watches' | 'backups';
+  readonly what: string;
   readonly log: Log;
   readonly now?: () => Date;
 }
@@ -71,7 +70,7 @@ export class StoredFile<T extends object> {
       writeAtomically(path, written);
       this.#text = written;
     } catch (error) {
-      throw fileFailure(error, path, `write-${what}`);
+      throw fileFailure(error, path, 'write');
     }
   }
 }
@@ -134,7 +133,7 @@ function setAside(options: StoredFileOptions<object>, detail: string): Failure<'
   try {
     renamePathSync(path, aside);
   } catch (error) {
-    throw fileFailure(error, path, `write-${what}`);
+    throw fileFailure(error, path, 'write');
   }
   log.warn(`the ${what} could not be read; they were set aside`, { aside, reason: detail });
   return new Failure('FILE_SET_ASIDE', { path, aside, detail });

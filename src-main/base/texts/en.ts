@@ -12,14 +12,6 @@ const actions: Readonly<Record<FileAction, string>> = {
   create: 'create',
   delete: 'delete',
   'open-data-folder': 'open the data folder',
-  'write-connections': 'write the connections in',
-  'write-preferences': 'write the preferences in',
-  'write-watches': 'write the watches in',
-  'write-bookmarks': 'write the bookmarks in',
-  'write-jobs': 'write the jobs in',
-  'write-schemas': 'write the schemas in',
-  'write-backups': 'write the list of backups in',
-  'write-settings': 'write the settings in',
   'install-package': 'install a package by',
 };
 

@@ -211,14 +211,6 @@ export const fileActions = v.picklist([
   'create',
   'delete',
   'open-data-folder',
-  'write-connections',
-  'write-preferences',
-  'write-watches',
-  'write-bookmarks',
-  'write-jobs',
-  'write-schemas',
-  'write-backups',
-  'write-settings',
   'install-package',
 ]);
 export type FileAction = v.InferOutput<typeof fileActions>;
