@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { connectionColours } from '@shared/contract/connections';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { EngineInfo } from './app/area';
 import type { HostCapabilities } from './base/host/capabilities';
@@ -110,8 +111,10 @@ export async function openServices(
     endpointsOf: (id) => remotes.recordOf(id)?.endpoints,
     namespaceOf: (id) => namespaceOf(remotes.recordOf(id)?.namespace ?? ''),
   });
+  const savedColours = (): readonly number[] =>
+    remotes.state.value.connections.map(({ colour }) => connectionColours.indexOf(colour));
   const clusters = parts.add(
-    await LocalClusters.open({ folder, toolchain, users, refreshMs, launcher, commands, log }),
+    await LocalClusters.open({ folder, toolchain, users, refreshMs, savedColours, launcher, commands, log }),
   );
   const clients = parts.add(new ClusterClients(clusters, log));
   const remotes = parts.add(

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { realpath } from 'node:fs/promises';
+import { colourNumber, freeColours } from '@shared/connection-colour';
 import type { Cluster, ClustersState, CreateCluster } from '@shared/contract/local';
 import { isRunning } from '@shared/local/running';
 import { errorText, Failure, isFailure } from '../base/failure';
@@ -37,6 +38,8 @@ export interface RegistryOptions {
   readonly users: LiveValue<ReadonlyMap<string, readonly string[]>>;
   /** The interval between two questions to a member, in milliseconds. */
   readonly refreshMs: () => number;
+  /** The colours of the saved connections, as numbers in `connectionColours`. A new cluster avoids them. */
+  readonly savedColours?: () => readonly number[];
   readonly commands: Recorder;
   readonly log: Log;
   /** Starts the clusters' relays. */
@@ -136,8 +139,9 @@ export class Registry {
   async make(input: CreateCluster, etcd: ClusterRecord['etcd'], drill?: string): Promise<LocalCluster> {
     this.refuseWhenClosing();
     this.takenNames().refuse(input.name);
+    const colours = freeColours(this.#options.savedColours?.() ?? [], [...this.#clusters.keys()].map(colourNumber));
     const record: ClusterRecord = {
-      ...(await newCluster(input, etcd, this.#reserved())),
+      ...(await newCluster(input, etcd, this.#reserved(), colours)),
       drill: drill === undefined ? undefined : { title: drill, isOver: false },
     };
     try {

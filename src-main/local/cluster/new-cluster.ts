@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { colourNumber } from '@shared/connection-colour';
 import type { CreateCluster } from '@shared/contract/local';
 import { Failure } from '../../base/failure';
 import { nodeName } from '../process/plan';
@@ -10,17 +11,18 @@ const PORTS = 65_536;
 
 /**
  * The record of a new cluster, with ports that are free now: consecutive ones, a client port and a peer port for
- * each node. Throws PORT_TAKEN, NO_FREE_PORTS, or BAD_INPUT for ports that do not exist.
+ * each node. Its ID gives it one of `colours`. Throws PORT_TAKEN, NO_FREE_PORTS, or BAD_INPUT for ports that do not exist.
  */
 export async function newCluster(
   input: CreateCluster,
   etcd: ClusterRecord['etcd'],
   reserved: ReadonlyMap<number, string>,
+  colours: readonly number[],
 ): Promise<ClusterRecord> {
   const first = await choosePorts(input, reserved);
   const { security = 'none' } = input;
   return {
-    id: randomBytes(4).toString('hex'),
+    id: idOfColour(colours),
     name: input.name,
     createdAt: new Date().toISOString(),
     etcd,
@@ -36,6 +38,11 @@ export async function newCluster(
       logOffset: 0,
     })),
   };
+}
+
+function idOfColour(colours: readonly number[]): string {
+  const id = randomBytes(4).toString('hex');
+  return colours.includes(colourNumber(id)) ? id : idOfColour(colours);
 }
 
 async function choosePorts(
