@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { formatSpace } from '../../src-renderer/words/format';
+import { formatBytes } from '../../src-renderer/words/format';
 import type { ConnectionOptions } from '../clusters/connection-options';
 import { errorOf, followJob } from '../clusters/follow-job';
 import { withConnection } from '../clusters/with-connection';
@@ -27,7 +27,7 @@ export const saveSnapshot: Run<SaveOptions> = async (invocation) => {
     const { bytes, sha256, endpoint, state } = ended.status.result;
     const isCurrent = state === 'current';
     await output.result({ file: path, bytes, sha256, endpoint, isCurrent }, () =>
-      words.saved(name, path, formatSpace(bytes)),
+      words.saved(name, path, formatBytes(bytes)),
     );
     if (namespace !== '') output.note(words.namespace(namespace));
     if (!isCurrent) output.note(words.unconfirmed);

@@ -1,7 +1,7 @@
 import { defragmentOrder, gainOf, mayForce } from '@shared/etcd/space';
 import { defragmentNotes, gainText } from '../../src-renderer/areas/storage/words';
 import { failureText } from '../../src-renderer/i18n/failure-text';
-import { formatSpace } from '../../src-renderer/words/format';
+import { formatBytes } from '../../src-renderer/words/format';
 import { errorOf } from '../clusters/follow-job';
 import type { Run } from '../frame/action';
 import { texts } from '../texts/index';
@@ -29,7 +29,7 @@ export const defrag: Run<MaintenanceOptions & { readonly force?: boolean }> = (i
       data: { members, unreached, gainBytes: gainOf(order) },
       lines: [
         ...members.map((each) =>
-          words.member(each.name, formatSpace(each.size), formatSpace(each.inUse), each.isLeader),
+          words.member(each.name, formatBytes(each.size), formatBytes(each.inUse), each.isLeader),
         ),
         gainText(order),
         ...defragmentNotes(state),

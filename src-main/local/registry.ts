@@ -139,7 +139,10 @@ export class Registry {
   async make(input: CreateCluster, etcd: ClusterRecord['etcd'], drill?: string): Promise<LocalCluster> {
     this.refuseWhenClosing();
     this.takenNames().refuse(input.name);
-    const colours = freeColours(this.#options.savedColours?.() ?? [], [...this.#clusters.keys()].map(colourNumber));
+    const colours = freeColours(
+      this.#options.savedColours?.() ?? [],
+      [...this.#clusters.keys()].map(colourNumber),
+    );
     const record: ClusterRecord = {
       ...(await newCluster(input, etcd, this.#reserved(), colours)),
       drill: drill === undefined ? undefined : { title: drill, isOver: false },

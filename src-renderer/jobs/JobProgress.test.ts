@@ -29,7 +29,7 @@ test('a job that runs shows its step and how far it is, and can be cancelled', a
   expect(bar.attributes('aria-valuenow')).toBe('25');
   expect(bar.attributes('aria-label')).toBe('Installing etcd 3.6.14');
   expect(wrapper.text()).toContain('Downloading from mirror.example');
-  expect(wrapper.text()).toContain('5.0 MB of 20 MB');
+  expect(wrapper.text()).toContain('4.8 MiB of 19.1 MiB');
   await wrapper.get('button').trigger('click');
   expect(engine.cancel).toHaveBeenCalledWith({ job: 'j1' });
 });

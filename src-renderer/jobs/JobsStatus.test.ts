@@ -78,7 +78,7 @@ test('one job is shown by its title and progress, several by their number', asyn
 test('the panel shows how far and how fast a job is, and cancels it', async () => {
   await show(jobOf({ progress: bytesOf({ rate: 2_000_000, leftMs: 7500 }) }));
   const { textContent } = await openPanel();
-  expect(textContent).toContain('5.0 MB of 20 MB · 2.0 MB/s');
+  expect(textContent).toContain('4.8 MiB of 19.1 MiB · 1.9 MiB/s');
   expect(textContent).toContain('8 s left');
   const bar = panel().querySelector('[role="progressbar"]');
   expect(bar?.getAttribute('aria-label')).toBe('Installing etcd 3.6.14');

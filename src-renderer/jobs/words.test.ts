@@ -65,8 +65,8 @@ describe('progress in words', () => {
     bytesOf({ unit: 'keys', done: 1204, total: null, ...change });
 
   it.each<[string, JobProgress, string]>([
-    ['bytes of a total', bytesOf(), '5.0 MB of 20 MB'],
-    ['bytes alone', bytesOf({ total: null }), '5.0 MB'],
+    ['bytes of a total', bytesOf(), '4.8 MiB of 19.1 MiB'],
+    ['bytes alone', bytesOf({ total: null }), '4.8 MiB'],
     ['keys of a total', keys({ total: 20_000 }), '1,204 of 20,000 keys'],
     ['one key alone', keys({ done: 1 }), '1 key'],
     ['keys alone', keys({}), '1,204 keys'],
@@ -75,7 +75,7 @@ describe('progress in words', () => {
   });
 
   it.each<[string, JobProgress, string]>([
-    ['bytes', bytesOf({ rate: 2_100_000 }), '2.1 MB/s'],
+    ['bytes', bytesOf({ rate: 2_100_000 }), '2 MiB/s'],
     ['many keys', keys({ rate: 1204.4 }), '1,204 keys/s'],
     ['few keys', keys({ rate: 2.54 }), '2.5 keys/s'],
     ['not known', bytesOf(), ''],

@@ -9,7 +9,7 @@ import {
 import { inTurn } from '../i18n/list';
 import { t, type TextKey } from '../i18n/text';
 import { withMarks } from '../values/key-text';
-import { formatBytes, formatMs, formatNumber, formatSpace } from '../words/format';
+import { formatBytes, formatMs, formatNumber } from '../words/format';
 import { changeTitle } from './change-words';
 
 /** What a job is doing, or how it ended and how far it had come, in a few words. A result's `count` chooses the plural form. */
@@ -48,7 +48,7 @@ type TextData = Readonly<Record<string, string | number>>;
 function written(data: TextData): TextData {
   const entries = Object.entries(data);
   const figure = (name: string, value: number) =>
-    /bytes$/i.test(name) ? formatSpace(value) : formatNumber(value);
+    /bytes$/i.test(name) ? formatBytes(value) : formatNumber(value);
   return Object.fromEntries(
     entries.map(([name, value]) => [name, typeof value === 'number' ? figure(name, value) : value]),
   );
@@ -65,7 +65,7 @@ export function troubleOf(trouble: JobTrouble): unknown {
   return trouble.kind === 'failure' ? trouble.failure : trouble.detail;
 }
 
-/** How much is done, such as `5.0 MB of 20 MB` or `1,204 keys`. */
+/** How much is done, such as `5 MiB of 20 MiB` or `1,204 keys`. */
 export function amountText({ done, total, unit }: JobProgress): string {
   if (total === null) return amount(done, unit);
   // Bytes have their unit at each figure; any other unit is said once.
@@ -73,7 +73,7 @@ export function amountText({ done, total, unit }: JobProgress): string {
   return t('jobs.amount', { done: first, total: amount(total, unit) });
 }
 
-/** Such as `2.1 MB/s`; empty while it is unknown or nothing moves. */
+/** Such as `2.1 MiB/s`; empty while it is unknown or nothing moves. */
 export function rateText({ rate, unit }: JobProgress): string {
   if (rate === null || rate === 0) return '';
   // A slow rate needs a decimal, or it would seem not to change.

@@ -1,5 +1,5 @@
 import { t } from '../i18n/text';
-import { formatNumber, formatSpace } from '../words/format';
+import { formatNumber, formatBytes } from '../words/format';
 
 /** A count of a member, or the word “unknown”. */
 export function figureText(count: string | null): string {
@@ -8,5 +8,5 @@ export function figureText(count: string | null): string {
 
 /** The same for a size in bytes. */
 export function bytesText(bytes: number | null): string {
-  return bytes === null ? t('members.figure.unknown') : formatSpace(bytes);
+  return bytes === null ? t('members.figure.unknown') : formatBytes(bytes);
 }

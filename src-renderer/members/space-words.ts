@@ -1,11 +1,11 @@
 import type { MemberSpace } from '@shared/contract/storage';
 import { t } from '../i18n/text';
-import { formatSpace } from '../words/format';
+import { formatBytes } from '../words/format';
 
 /** A database's size out of its quota, such as `6.9 MiB of 8 MiB`. */
 export function sizeText({ size, quota, quotaSource }: MemberSpace): string {
-  if (quota === null) return formatSpace(size);
-  const named = { size: formatSpace(size), quota: formatSpace(quota) };
+  if (quota === null) return formatBytes(size);
+  const named = { size: formatBytes(size), quota: formatBytes(quota) };
   return t(quotaSource === 'assumed' ? 'storage.sizeOfAssumed' : 'storage.sizeOf', named);
 }
 

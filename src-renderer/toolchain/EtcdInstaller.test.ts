@@ -69,7 +69,7 @@ test('any version can be typed, and what is none is refused before it is asked f
 test('a download shows how far it is, and can be cancelled', async () => {
   const wrapper = await show({ ...nothing, job: 'j1' }, installing);
   expect(wrapper.get('[role="progressbar"]').attributes('aria-valuenow')).toBe('25');
-  expect(wrapper.text()).toContain('5.0 MB of 20 MB');
+  expect(wrapper.text()).toContain('4.8 MiB of 19.1 MiB');
   expect(wrapper.find('form').exists()).toBe(false);
   await wrapper.get('button').trigger('click');
   expect(cancel).toHaveBeenCalledWith({ job: 'j1' });

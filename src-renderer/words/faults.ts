@@ -1,7 +1,7 @@
 import type { LinkFault, LinkTrouble } from '@shared/contract/links';
 import { formatList } from '../i18n/list';
 import { t } from '../i18n/text';
-import { formatBytes, formatMs } from './format';
+import { formatDecimalBytes, formatMs } from './format';
 
 const flapText = ({ upMs, downMs }: { readonly upMs: number; readonly downMs: number }) =>
   t('local.faults.flap', { up: formatMs(upMs), down: formatMs(downMs) });
@@ -17,7 +17,9 @@ export function troubleText(trouble: LinkTrouble): string {
       : t('local.faults.jitter', { min: formatMs(delayMs), max: formatMs(delayMs + jitterMs) });
   const parts = [
     ...(delayMs + jitterMs > 0 ? [delay] : []),
-    ...(bytesPerSecond === null ? [] : [t('local.faults.rate', { rate: formatBytes(bytesPerSecond) })]),
+    ...(bytesPerSecond === null
+      ? []
+      : [t('local.faults.rate', { rate: formatDecimalBytes(bytesPerSecond) })]),
   ];
   return parts.join(', ');
 }

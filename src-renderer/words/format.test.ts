@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import {
   compareTexts,
-  formatBytes,
+  formatDecimalBytes,
   formatClock,
   formatClockMs,
   formatMs,
   formatNumber,
   formatShort,
-  formatSpace,
+  formatBytes,
   shareNotInUse,
   shortened,
   shortenedToEnd,
@@ -28,7 +28,7 @@ describe('figures', () => {
     [17_035_264, '17 MB'],
     [2_147_483_648, '2.1 GB'],
   ])('%d bytes are shown as %s, like etcdctl does', (bytes, text) => {
-    expect(formatBytes(bytes)).toBe(text);
+    expect(formatDecimalBytes(bytes)).toBe(text);
   });
 
   it.each([
@@ -40,8 +40,8 @@ describe('figures', () => {
     [2 ** 20 - 1, '1 MiB'],
     [20_480, '20 KiB'],
     [0, '0 B'],
-  ])('a database or quota of %d bytes is shown as %s', (bytes, text) => {
-    expect(formatSpace(bytes)).toBe(text);
+  ])('a size of %d bytes is shown as %s', (bytes, text) => {
+    expect(formatBytes(bytes)).toBe(text);
   });
 
   it.each([

@@ -2,8 +2,8 @@ import { locale } from '../i18n/language';
 import { grouped, inTenths, numberFormat } from '../i18n/number';
 
 /*
- * How figures look, the same in table, ring and status bar: separators as the window's language writes them, units of
- * the SI except for databases, and times of day in 24 hours. Nothing else formats figures; the words around them come from i18n.
+ * How figures look, the same in table, ring and status bar: separators as the window's language writes them, sizes in
+ * powers of 1024, and times of day in 24 hours. Nothing else formats figures; the words around them come from i18n.
  */
 
 /** With at most this many digits after the decimal separator. */
@@ -13,8 +13,8 @@ const short = numberFormat({ notation: 'compact' });
 
 const SI = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 
-/** Bytes as etcdctl writes them (powers of 1000, two figures): 20480 is `20 kB`, 2147483648 is `2.1 GB`. */
-export function formatBytes(bytes: number): string {
+/** Only for copies of etcdctl's table and for the speed of a link. Powers of 1000, two figures: 20480 is `20 kB`. */
+export function formatDecimalBytes(bytes: number): string {
   if (bytes < 10) return `${bytes} B`;
   const power = Math.min(Math.floor(Math.log(bytes) / Math.log(1000)), SI.length - 1);
   const value = Math.floor((bytes / 1000 ** power) * 10 + 0.5) / 10;
@@ -29,8 +29,8 @@ function roundHalfEven(value: number): number {
 
 const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
 
-/** The size of a database, of a part of it, or of its quota. In powers of 1024, as people set quotas: `27.6 MiB`, `2 GiB`. */
-export function formatSpace(bytes: number): string {
+/** Any size, in powers of 1024, as people set quotas: `27.6 MiB`, `2 GiB`. */
+export function formatBytes(bytes: number): string {
   let [value, power] = [bytes, 0];
   for (; value >= 1023.5 && power < BINARY.length - 1; power++) value /= 1024;
   const digits =

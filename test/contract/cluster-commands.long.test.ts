@@ -121,7 +121,7 @@ it('up downloads an etcd that is missing, and says why when it cannot', async ()
 
   server.fault = 'slow';
   const { screen, type, ended } = onTerminal(...args);
-  await until('it shows its progress', () => (server.release(), /B of [\d.]+\sMB/.test(screen())));
+  await until('it shows its progress', () => (server.release(), /B of [\d.]+\sMiB/.test(screen())));
   type('\x03');
   expect(await ended).toBe(130);
   expect((await json('ls')).clusters).toEqual([]);

@@ -31,7 +31,12 @@ it('the Metrics tab tells a local cluster’s figures, verdicts, faults and elec
     .getByText(/^Enough room/)
     .waitFor();
   await region('Memory').locator('canvas').waitFor();
-  expect(await region('Memory').getByRole('listitem').filter({ hasText: /\d MB/ }).count()).toBe(3);
+  expect(
+    await region('Memory')
+      .getByRole('listitem')
+      .filter({ hasText: /\d MiB/ })
+      .count(),
+  ).toBe(3);
 
   await page.getByRole('tab', { name: 'Overview' }).click();
   await view.act('Kill', leader);

@@ -10,7 +10,7 @@ import UiMenu from '../../ui/overlays/UiMenu.vue';
 import UiBadge from '../../ui/UiBadge.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { announceFailure } from '../../words/announce';
-import { formatDateTime, formatNumber, formatSpace } from '../../words/format';
+import { formatDateTime, formatNumber, formatBytes } from '../../words/format';
 import { useBackupActions } from './backup-actions';
 import { useBackups } from './store';
 
@@ -74,7 +74,7 @@ function shortPath({ path }: ListedBackup): string {
               </UiBadge>
             </span>
           </td>
-          <td class="text-right tabular-nums">{{ formatSpace(row.bytes) }}</td>
+          <td class="text-right tabular-nums">{{ formatBytes(row.bytes) }}</td>
           <td>{{ row.version }}</td>
           <td
             class="max-w-0 min-w-32 truncate font-mono text-xs text-ink-muted select-text"

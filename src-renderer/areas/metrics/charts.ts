@@ -1,7 +1,7 @@
 import type { ChartedMember, ChartName, Figure } from '@shared/contract/metrics';
 import { LIMITS, type Limits } from '@shared/etcd/limits';
 import { t, type TextKey } from '../../i18n/text';
-import { formatAmount, formatBytes, formatMs, formatSpace } from '../../words/format';
+import { formatAmount, formatBytes, formatMs } from '../../words/format';
 
 /** What a chart draws for each member. */
 export interface Chart {
@@ -60,7 +60,7 @@ export const charts: Readonly<Record<ChartName, Chart>> = {
   size: {
     figure: 'size',
     second: { figure: 'sizeInUse', text: 'metrics.both.size' },
-    format: (value) => formatSpace(Math.round(value)),
+    format: (value) => formatBytes(Math.round(value)),
     isBinary: true,
     least: 1000,
   },
@@ -80,7 +80,7 @@ export function limitLinesOf(name: ChartName, members: readonly ChartedMember[])
         label: t('metrics.limit.warning', { value: formatShare(warning) }),
         isCritical: false,
       },
-      { value: quota, label: t('metrics.quota', { value: formatSpace(quota) }), isCritical: true },
+      { value: quota, label: t('metrics.quota', { value: formatBytes(quota) }), isCritical: true },
     ];
   }
   return (['advised', 'warning', 'critical'] as const).flatMap((kind) => {

@@ -1,7 +1,7 @@
 import type { OpenSnapshot } from '@shared/contract/connections';
 import { connectionName } from '../../connection/connection-name';
 import { t, type TextsIn } from '../../i18n/text';
-import { formatDateTime, formatNumber, formatSpace } from '../../words/format';
+import { formatDateTime, formatNumber, formatBytes } from '../../words/format';
 
 /** What is known of a snapshot, line by line. */
 export function factsOf(snapshot: OpenSnapshot): readonly { label: string; value: string }[] {
@@ -18,7 +18,7 @@ export function factsOf(snapshot: OpenSnapshot): readonly { label: string; value
     ['revision', formatNumber(snapshot.revision)],
     ['history', history],
     ['keys', formatNumber(snapshot.keys)],
-    ['size', formatSpace(snapshot.size)],
+    ['size', formatBytes(snapshot.size)],
     ['etcd', snapshot.etcd],
     ['checksum', t(snapshot.hasChecksum ? 'snapshots.facts.verified' : 'snapshots.facts.noChecksum')],
   ];

@@ -23,7 +23,7 @@ import UiNumberInput from '../../ui/form/UiNumberInput.vue';
 import UiRadios from '../../ui/form/UiRadios.vue';
 import { isWhole, type TypedNumber } from '../../ui/form/typed-number';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
-import { formatNumber, formatSpace } from '../../words/format';
+import { formatNumber, formatBytes } from '../../words/format';
 import { freedText, lossText } from './words';
 
 /** Asks how much history to keep, says what will be lost, and starts the compaction at exactly that revision. */
@@ -76,7 +76,7 @@ const gain = computed(() => {
   if (gains.value && point.value !== null) return freedText(gains.value, point.value);
   const [fullest, live] = [fullestOf(storage.state?.members ?? []), storage.state?.live];
   if (!fullest || !live) return null;
-  return t('storage.compact.freesAtMost', { size: formatSpace(Math.max(0, fullest.inUse - live.bytes)) });
+  return t('storage.compact.freesAtMost', { size: formatBytes(Math.max(0, fullest.inUse - live.bytes)) });
 });
 const consequences = computed(() =>
   inTurn([t('storage.compact.lostText'), ...(all.remote?.namespace ? [t('storage.compact.namespace')] : [])]),

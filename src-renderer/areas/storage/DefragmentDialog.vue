@@ -13,7 +13,7 @@ import UiFailure from '../../ui/UiFailure.vue';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiSwitch from '../../ui/form/UiSwitch.vue';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
-import { formatSpace } from '../../words/format';
+import { formatBytes } from '../../words/format';
 import { defragmentNotes, gainText } from './words';
 
 /** Shows the gain and the order of the members, and starts the defragmentation. */
@@ -61,8 +61,8 @@ async function defragment(): Promise<void> {
               <th scope="row" class="py-1 text-left font-normal wrap-anywhere">
                 {{ name }} <UiBadge v-if="isLeader" tone="muted">{{ t('storage.leader') }}</UiBadge>
               </th>
-              <td>{{ formatSpace(size) }}</td>
-              <td>{{ t('storage.part.about', { size: formatSpace(inUse) }) }}</td>
+              <td>{{ formatBytes(size) }}</td>
+              <td>{{ t('storage.part.about', { size: formatBytes(inUse) }) }}</td>
             </tr>
           </tbody>
         </table>

@@ -7,7 +7,7 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { shareText, sizeText } from '../../members/space-words';
 import UiBadge from '../../ui/UiBadge.vue';
-import { formatSpace } from '../../words/format';
+import { formatBytes } from '../../words/format';
 import { type Part, partsOf } from './parts';
 import { growthText } from './words';
 
@@ -29,7 +29,7 @@ const parts = computed(() => partsOf(member, liveBytes));
 const whole = computed(() => Math.max(member.size, member.quota ?? 0, 1));
 const percent = (bytes: number) => `${(100 * bytes) / whole.value}%`;
 const amountOf = ({ bytes, isEstimate }: Part) =>
-  isEstimate ? t('storage.part.about', { size: formatSpace(bytes) }) : formatSpace(bytes);
+  isEstimate ? t('storage.part.about', { size: formatBytes(bytes) }) : formatBytes(bytes);
 </script>
 
 <template>

@@ -5,7 +5,7 @@ import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import { roughTime } from '../../jobs/words';
 import { namesOf } from '../../members/alarms';
-import { formatNumber, formatSpace } from '../../words/format';
+import { formatNumber, formatBytes } from '../../words/format';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -16,7 +16,7 @@ export function growthText(growth: Growth | null): string {
   const { bytesPerHour, overMs, fullInMs } = growth;
   const span = roughTime(overMs - (overMs % MINUTE_MS));
   if (bytesPerHour === 0) return t('storage.growth.none', { span });
-  const rate = t('storage.growth.rate', { rate: formatSpace(bytesPerHour), span });
+  const rate = t('storage.growth.rate', { rate: formatBytes(bytesPerHour), span });
   if (!fullInMs) return rate;
   const days = Math.floor(fullInMs / DAY_MS);
   const time = days >= 2 ? t('storage.growth.days', {}, days) : roughTime(fullInMs);
@@ -35,8 +35,8 @@ export function freedText(gains: readonly CompactionGain[], point: bigint): stri
   return inTurn([
     freed === 0
       ? t('storage.compact.freesNothing')
-      : t('storage.compact.frees', { size: formatSpace(freed) }),
-    ...(left > freed ? [t('storage.compact.keepLess', { size: formatSpace(freed + left) })] : []),
+      : t('storage.compact.frees', { size: formatBytes(freed) }),
+    ...(left > freed ? [t('storage.compact.keepLess', { size: formatBytes(freed + left) })] : []),
   ]);
 }
 
@@ -45,7 +45,7 @@ export function gainText(members: readonly MemberSpace[]): string {
   const gain = gainOf(members);
   const isLittle = 10 * gain < members.reduce((sum, { size }) => sum + size, 0);
   return inTurn([
-    t('storage.defragment.gain', { gain: formatSpace(gain) }),
+    t('storage.defragment.gain', { gain: formatBytes(gain) }),
     ...(isLittle ? [t('storage.defragment.little')] : []),
   ]);
 }

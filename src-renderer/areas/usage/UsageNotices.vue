@@ -7,7 +7,7 @@ import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
 import UiBanner from '../../ui/UiBanner.vue';
-import { formatNumber, formatSpace } from '../../words/format';
+import { formatNumber, formatBytes } from '../../words/format';
 import { figureOf } from './figures';
 import { startScan } from './scan';
 import UsageLink from './UsageLink.vue';
@@ -54,7 +54,7 @@ function readFurther(): void {
   <UiBanner
     v-if="scan.unexplainedBytes > 0 && !isCompacted"
     tone="info"
-    :title="t('usage.unexplained', { size: formatSpace(scan.unexplainedBytes) })"
+    :title="t('usage.unexplained', { size: formatBytes(scan.unexplainedBytes) })"
     :text="t('usage.unexplainedText')"
   />
   <UiBanner

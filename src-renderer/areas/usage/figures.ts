@@ -1,12 +1,12 @@
 import { toText } from '@shared/bytes';
 import { amountOf, type Amounts, type Measure, type UsageRow } from '@shared/contract/usage';
 import { t } from '../../i18n/text';
-import { formatNumber, formatSpace, shortenedToEnd } from '../../words/format';
+import { formatNumber, formatBytes, shortenedToEnd } from '../../words/format';
 
 /** An amount as a table shows it. An estimate has a ≈ before it. */
 export function figureOf(amounts: Amounts, measure: Measure, isEstimate: boolean): string {
   const amount = amountOf(amounts, measure);
-  const figure = measure === 'keys' || measure === 'writes' ? formatNumber(amount) : formatSpace(amount);
+  const figure = measure === 'keys' || measure === 'writes' ? formatNumber(amount) : formatBytes(amount);
   const hasHistory =
     measure === 'bytes' ? amounts.historyBytes > 0 : measure === 'historyBytes' || measure === 'writes';
   return isEstimate && hasHistory && amount > 0 ? t('usage.about', { figure }) : figure;

@@ -8,7 +8,7 @@ import UiSegmented from '../../ui/form/UiSegmented.vue';
 import UiSelect from '../../ui/form/UiSelect.vue';
 import UiSwitch from '../../ui/form/UiSwitch.vue';
 import UiDisclosure from '../../ui/UiDisclosure.vue';
-import { formatNumber, formatSpace } from '../../words/format';
+import { formatNumber, formatBytes } from '../../words/format';
 
 /** The options of a new watch, edited in place. They are folded away while they are the usual ones. */
 const form = defineModel<WatchOptions>({ required: true });
@@ -23,7 +23,7 @@ const budget = computed(() =>
   choice(form.value, 'budget', entries.budget.options, (each) =>
     t('watch.start.budgetOf', {
       n: formatNumber(budgets[each].events),
-      size: formatSpace(budgets[each].bytes),
+      size: formatBytes(budgets[each].bytes),
     }),
   ),
 );

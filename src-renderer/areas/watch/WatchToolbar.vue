@@ -8,7 +8,7 @@ import UiButton from '../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../ui/buttons/UiIconButton.vue';
 import UiToggle from '../../ui/buttons/UiToggle.vue';
 import UiListCount from '../../ui/list/UiListCount.vue';
-import { formatNumber, formatSpace } from '../../words/format';
+import { formatNumber, formatBytes } from '../../words/format';
 import { droppedText } from './files/dropped';
 import FilterBar from './filter/FilterBar.vue';
 import { useWatches } from './watches';
@@ -30,8 +30,8 @@ const droppedHint = computed(() => {
   const { events, bytes } = budgets[watch.options.budget];
   return t('watch.droppedHint', {
     n: formatNumber(events),
-    size: formatSpace(bytes),
-    all: formatSpace(budgets.large.bytes),
+    size: formatBytes(bytes),
+    all: formatBytes(budgets.large.bytes),
   });
 });
 </script>

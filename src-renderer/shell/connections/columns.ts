@@ -2,7 +2,7 @@ import type { Connection } from '../../connection/current';
 import { t } from '../../i18n/text';
 import type { CopiedCell } from '../../lists/copies';
 import type { Column } from '../../ui/list/columns';
-import { formatSpace } from '../../words/format';
+import { formatBytes } from '../../words/format';
 import type { Known } from './overview';
 
 export const connectionColumns = [
@@ -51,7 +51,7 @@ export function connectionCell(each: Connection, column: ConnectionColumn, known
     case 'leader':
       return { text: known.leader };
     case 'size':
-      return { text: known.dbSize === null ? '' : formatSpace(known.dbSize), value: known.dbSize };
+      return { text: known.dbSize === null ? '' : formatBytes(known.dbSize), value: known.dbSize };
     case 'alarms':
       return { text: known.alarms };
     case 'endpoints':

@@ -3,7 +3,7 @@ import { failureText } from '../../../i18n/failure-text';
 import { formatList, inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { metricsProblemText } from '../../../members/metrics-problem';
-import { formatDate, formatDateTime, formatMs, formatNumber, formatSpace } from '../../../words/format';
+import { formatDate, formatDateTime, formatMs, formatNumber, formatBytes } from '../../../words/format';
 
 /** One observation as a sentence. */
 export function evidenceText(evidence: Evidence): string {
@@ -14,8 +14,8 @@ export function evidenceText(evidence: Evidence): string {
     name,
     names: formatList(names),
     total: formatNumber(total),
-    size: formatSpace(bytes),
-    totalSize: formatSpace(totalBytes),
+    size: formatBytes(bytes),
+    totalSize: formatBytes(totalBytes),
     share: t('doctor.percent', {}, Math.floor(share * 100)),
     time: formatMs(ms),
     otherTime: formatMs(otherMs),
@@ -27,5 +27,5 @@ export function evidenceText(evidence: Evidence): string {
   const text = t(`doctor.evidence.${kind}`, named, count);
   return freeBytes === undefined
     ? text
-    : inTurn([text, t('doctor.freeInFile', { size: formatSpace(freeBytes) })]);
+    : inTurn([text, t('doctor.freeInFile', { size: formatBytes(freeBytes) })]);
 }

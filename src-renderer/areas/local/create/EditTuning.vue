@@ -11,7 +11,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatSpace } from '../../../words/format';
+import { formatBytes } from '../../../words/format';
 import { draftOf, type TuningDraft, tuningOf, tuningProblems, useTuningForms } from './form';
 import TuningFields from './TuningFields.vue';
 
@@ -56,7 +56,7 @@ const overQuota = computed(() => {
   if (!tuning) return null;
   const quota = quotaOf(tuning);
   const full = databases.value.find(({ folder, size }) => folder === 'data' && (size ?? 0) >= quota);
-  return full?.size ? { node: full.node, size: formatSpace(full.size), quota: formatSpace(quota) } : null;
+  return full?.size ? { node: full.node, size: formatBytes(full.size), quota: formatBytes(quota) } : null;
 });
 
 function finish(edited = name.value): void {

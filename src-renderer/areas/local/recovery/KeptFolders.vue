@@ -8,7 +8,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatDateTime, formatSpace } from '../../../words/format';
+import { formatDateTime, formatBytes } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 
 /** The section of the Storage tab with the data that restores and recoveries of a local cluster have kept. */
@@ -29,7 +29,7 @@ async function read(): Promise<void> {
 // A restore adds folders, and a node takes its own along when it is removed.
 watch([() => clusters.current?.busy, () => clusters.current?.nodes.length], read, { immediate: true });
 
-const sizeOf = (some: readonly KeptFolder[]) => formatSpace(some.reduce((sum, { size }) => sum + size, 0));
+const sizeOf = (some: readonly KeptFolder[]) => formatBytes(some.reduce((sum, { size }) => sum + size, 0));
 const nameOf = ({ node, folder }: KeptFolder) => `${node}/${folder}`;
 const refusal = computed(() => {
   const cluster = clusters.current;
@@ -80,7 +80,7 @@ async function remove(): Promise<void> {
             {{ nameOf(each) }}
           </th>
           <td>{{ formatDateTime(each.keptAt) }}</td>
-          <td class="text-right tabular-nums">{{ formatSpace(each.size) }}</td>
+          <td class="text-right tabular-nums">{{ formatBytes(each.size) }}</td>
           <td class="py-0.5 text-right">
             <UiIconButton
               size="sm"

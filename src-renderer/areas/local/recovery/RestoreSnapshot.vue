@@ -10,7 +10,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
-import { formatNumber, formatSpace } from '../../../words/format';
+import { formatNumber, formatBytes } from '../../../words/format';
 import { useClusters } from '../state/clusters';
 import { isRecovered } from '../state/recovered';
 import { frozenDuringRecovery } from './frozen';
@@ -52,7 +52,7 @@ const words = computed(() => {
   const named = { revision: formatNumber(found.value.revision) };
   const last = reached.value;
   const quota = quotaOf(cluster.tuning);
-  const sizes = { size: formatSpace(size), quota: formatSpace(quota) };
+  const sizes = { size: formatBytes(size), quota: formatBytes(quota) };
   const isBehind = last !== null && BigInt(last) > BigInt(found.value.revision);
   return {
     holds:

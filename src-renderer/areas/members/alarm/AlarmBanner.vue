@@ -20,7 +20,7 @@ import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiConfirm from '../../../ui/overlays/UiConfirm.vue';
 import { showToast } from '../../../ui/overlays/toast';
-import { formatSpace } from '../../../words/format';
+import { formatBytes } from '../../../words/format';
 import AlarmStep from './AlarmStep.vue';
 import { useTakenSteps } from './taken-steps';
 
@@ -115,13 +115,13 @@ const hasRoom = computed(() => {
 const space = computed(() => {
   const fullest = fullestOf(spaces.value);
   if (!fullest) return '';
-  const inUse = formatSpace(fullest.inUse);
+  const inUse = formatBytes(fullest.inUse);
   // The quota of another member would contradict the alarm.
   const isOfSilent = noSpace.value.some(({ alarm }) =>
     silent.value.some((each) => each.memberId === alarm.memberId),
   );
   if (!hasKnownQuota(fullest) || isOfSilent) return t('members.alarm.inUse', { inUse });
-  return t('members.alarm.inUseOf', { inUse, quota: formatSpace(fullest.quota) });
+  return t('members.alarm.inUseOf', { inUse, quota: formatBytes(fullest.quota) });
 });
 /** A compaction that kept history, and left a database more than half full, has not done its part. */
 const freedTooLittle = computed(
@@ -131,7 +131,7 @@ const freedTooLittle = computed(
     spaces.value.some((each) => 2 * each.inUse > (hasKnownQuota(each) ? each.quota : each.size)),
 );
 const gain = computed(() =>
-  t('storage.defragment.gain', { gain: formatSpace(gainOf(defragmentOrder(spaces.value))) }),
+  t('storage.defragment.gain', { gain: formatBytes(gainOf(defragmentOrder(spaces.value))) }),
 );
 
 const asksToDisarm = ref(false);

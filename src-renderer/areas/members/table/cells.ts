@@ -3,7 +3,7 @@ import { failureSentence } from '../../../i18n/failure-text';
 import { t, type Words } from '../../../i18n/text';
 import { errorsText } from '../../../members/alarms';
 import { isUnasked, type MemberView, stateWord } from '../../../members/nodes';
-import { formatClock, formatMs, formatNumber, formatSpace, shareNotInUse } from '../../../words/format';
+import { formatClock, formatMs, formatNumber, formatBytes, shareNotInUse } from '../../../words/format';
 
 export const columnIds = [
   'name',
@@ -107,7 +107,7 @@ function statusCell(
   column: Exclude<ColumnId, 'endpoint' | 'name' | 'role' | 'health' | 'roundTrip'>,
   status: MemberStatus,
 ): Cell {
-  const bytes = (value: number) => figure(formatSpace(value), value, `${formatNumber(value)} bytes`);
+  const bytes = (value: number) => figure(formatBytes(value), value, `${formatNumber(value)} bytes`);
   const count = (value: string | null) => (value === null ? unknown : figure(formatNumber(value), value));
   const since = (value: Cell | null): Cell => value ?? { kind: 'too-old', since: SINCE[column] ?? '' };
   switch (column) {
@@ -151,5 +151,5 @@ export function cellText(cell: Cell): string {
 
 function quotaCell(quota: number): Cell {
   if (quota < 0) return text(t('members.figure.noQuota'), t('members.figure.noQuotaHint'));
-  return figure(formatSpace(quota), quota, `${formatNumber(quota)} bytes`);
+  return figure(formatBytes(quota), quota, `${formatNumber(quota)} bytes`);
 }

@@ -1,6 +1,6 @@
 import type { MemberRow, MemberStatus } from '@shared/contract/members';
 import { visibleLine } from '@shared/visible-text';
-import { formatBytes, shareNotInUse } from '../../../words/format';
+import { formatDecimalBytes, shareNotInUse } from '../../../words/format';
 
 const HEADER = [
   'ENDPOINT',
@@ -73,7 +73,7 @@ function tableRow(endpoint: string, status: MemberStatus): readonly string[] {
 
 /** A size below zero as etcdctl prints it: -1 is `18 EB`. */
 function unsignedBytes(bytes: bigint): string {
-  return formatBytes(Number(BigInt.asUintN(64, bytes)));
+  return formatDecimalBytes(Number(BigInt.asUintN(64, bytes)));
 }
 
 /**
