@@ -79,6 +79,9 @@ function onlyQuick(...folders: string[]): string[] {
     : [];
 }
 
+// Tests expect English, whatever the machine speaks.
+process.env['QUORATE_LANG'] = 'en';
+
 /** Files share a process by default, because loading the engine takes longer than most of their tests. */
 function project(name: string, { exclude = [], ...test }: ProjectConfig): UserWorkspaceConfig {
   return {

@@ -15,7 +15,7 @@ extraResources:
 # The terminal's native module is prebuilt for every Electron. The system cannot load it from inside an archive.
 asarUnpack: node_modules/@lydell/**
 npmRebuild: false
-electronLanguages: [en-US, en]
+electronLanguages: [en-US, en, zh-CN, zh_CN]
 
 electronFuses:
   # The command, the background engine and the relay need plain Node: see SECURITY.md.

@@ -25,7 +25,7 @@ await runMain(async () => {
   const names = process.argv.slice(2);
   if (names.length === 0 || names.includes('route')) await provide(['ssh']);
   const command = [process.execPath, await bundled(), ...names];
-  return swept([...wrapper, ...command], { cwd: root, env: process.env });
+  return swept([...wrapper, ...command], { cwd: root, env: { ...process.env, QUORATE_LANG: 'en' } });
 });
 
 /**

@@ -1,26 +1,21 @@
-/** The languages of Quorate, by their BCP 47 subtag. Texts are written in English first. */
-export const languages = ['en'] as const;
+/** The languages of Quorate, by their BCP 47 tag. Texts are written in English first. */
+export const languages = ['en', 'zh-CN'] as const;
 
 export type Language = (typeof languages)[number];
 
-/**
- * The language of the window, and of what a host says outside of it: the first of the `preferred` BCP 47 tags, the most
- * wanted first, whose language Quorate has; English when it has none of them.
- */
-export function languageOf(preferred: readonly string[]): Language {
-  for (const tag of preferred) {
-    const [subtag] = tag.toLowerCase().split('-');
-    const found = languages.find((language) => language === subtag);
-    if (found) return found;
-  }
-  return 'en';
+/** Each language in its own words, so that a user finds it whatever the window speaks. */
+export const languageNames: Readonly<Record<Language, string>> = { en: 'English', 'zh-CN': '简体中文' };
+
+const subtagOf = (tag: string) => tag.toLowerCase().split(/[-_.]/)[0];
+
+/** The language that Quorate has for a tag or a locale, such as `zh-Hans` or `zh_CN.UTF-8`. */
+export function languageNamed(tag: string): Language | undefined {
+  return languages.find((language) => subtagOf(language) === subtagOf(tag));
 }
 
-/** The user's language: a page knows the browser's, and Node the system's. */
-export function usersLanguage(): Language {
-  const { navigator } = globalThis as { navigator?: { languages?: readonly string[] } };
-  // Of Intl's classes, this one starts fastest.
-  return languageOf(navigator?.languages ?? [new Intl.PluralRules().resolvedOptions().locale]);
+/** The first of the `preferred` tags whose language Quorate has; English when it has none of them. */
+export function languageOf(preferred: readonly string[]): Language {
+  return preferred.map(languageNamed).find((language) => language !== undefined) ?? 'en';
 }
 
 /** The keys of nested texts: the names on the way to each, with dots between. */
@@ -28,11 +23,18 @@ export type Leaves<T> = {
   [K in keyof T & string]: T[K] extends string ? K : `${K}.${Leaves<T[K]>}`;
 }[keyof T & string];
 
+/** Nested texts as a list, each with its key. */
+export function leavesOf(group: object, above = ''): (readonly [key: string, text: unknown])[] {
+  return Object.entries(group).flatMap(([name, text]: [string, unknown]) =>
+    typeof text === 'object' && text !== null ? leavesOf(text, `${above}${name}.`) : [[`${above}${name}`, text] as const],
+  );
+}
+
 /** Texts in another language: the names of the English ones, no more and no fewer. */
 export type Translation<T> = {
   readonly [K in keyof T]: T[K] extends string
     ? string
-    : T[K] extends (...values: never[]) => unknown
+    : T[K] extends RegExp | ((...values: never[]) => unknown)
       ? T[K]
       : Translation<T[K]>;
 };

@@ -52,7 +52,7 @@ export async function drill({
   const { phase, cluster } = running.state.value;
   if (phase.kind === 'failed') output.problem(whyStopped(phase.failure));
   else if (phase.kind !== 'ended') output.problem({ code: 'CANCELLED', message: say.interrupted, next: '' });
-  const report = running.report(output.isJson ? 'json' : 'md');
+  const report = await running.report(output.isJson ? 'json' : 'md');
   if (report && output.isJson) output.json(JSON.parse(report));
   else if (report) output.line(report.trimEnd());
   if (options.record && cluster) {
@@ -60,7 +60,7 @@ export async function drill({
     await save(options.record, createReadStream(path), PRIVATE_FILE);
   }
   if (phase.kind !== 'ended') return COULD_NOT_RUN;
-  if (options.html) await save(options.html, running.report('html') ?? '');
+  if (options.html) await save(options.html, (await running.report('html')) ?? '');
   return phase.report.outcome === 'held' ? FINE : FINDING;
 }
 

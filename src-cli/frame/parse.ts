@@ -1,3 +1,4 @@
+import { textWidth } from '@shared/text-width';
 import { Command, CommanderError } from 'commander';
 import { texts } from '../texts/index';
 import { COULD_NOT_RUN, FINE } from './exit';
@@ -9,8 +10,14 @@ export function newProgram(name: string): Command {
     .enablePositionalOptions()
     .helpOption('-h, --help', texts.program.help)
     .helpCommand(false)
-    .configureOutput({ outputError: () => undefined })
+    .configureHelp({ displayWidth: textWidth })
+    .configureOutput({ outputError: () => undefined, writeOut: (help) => process.stdout.write(inOwnWords(help)) })
     .exitOverride();
+}
+
+/** Commander writes its headings and errors in English only. */
+function inOwnWords(text: string): string {
+  return texts.program.phrases.reduce((said, [phrase, own]) => said.replace(phrase, own), text);
 }
 
 /** Gives every command `--json`, runs the one that `args` name, and returns its exit code. */
@@ -29,7 +36,7 @@ export async function parse(program: Command, args: readonly string[]): Promise<
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return FINE;
-    const message = error.message.replace(/^error: (.)/, (_, first: string) => first.toUpperCase());
+    const message = inOwnWords(error.message.replace(/^error: /, '')).replace(/^./, (first) => first.toUpperCase());
     new Output(args.includes('--json')).problem({
       code: 'USAGE',
       message,

@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Settings } from '@shared/contract/settings';
+import { type Language, languageOf } from '@shared/language';
 import type { OpenDialogOptions, SaveDialogOptions } from 'electron';
 import { app, BrowserWindow, dialog, nativeTheme, session, shell } from 'electron';
 import { version } from '../../package.json';
@@ -14,7 +15,9 @@ import type { Log } from '../base/log';
 import { exitCodeOf } from '../base/host/exit-codes';
 import { readStaticFiles } from '../base/host/static-files';
 import { startupErrorText } from '../base/host/startup-error';
+import { languageOfVariable } from '../base/host/system-language';
 import { launcherBeside } from '../base/programs/launcher';
+import { speak } from '../base/texts';
 import { startHost } from '../hosting/start-host';
 import { guardSession, openExternal, refuseDictionaries } from './guards';
 import { setApplicationMenu } from './menu';
@@ -49,7 +52,7 @@ async function start(): Promise<void> {
   app.on('session-created', refuseDictionaries);
   await app.whenReady();
   const staticFiles = await readStaticFiles(join(__dirname, '..', 'renderer'));
-  const { log, settings, engine } = await startHost(dataFolder, capabilities(), store);
+  const { log, settings, language, engine } = await startHost(dataFolder, capabilities(), store);
   servePage(staticFiles, log);
   guardSession(session.defaultSession);
   followTheme(settings.state, store);
@@ -60,18 +63,20 @@ async function start(): Promise<void> {
       log,
     ),
   );
-  openWindows(log, quit);
+  openWindows(log, quit, language);
   quit.guard(await engine);
 }
 
-function openWindows(log: Log, quit: Quit): void {
+function openWindows(log: Log, quit: Quit, language: Live<Language>): void {
   const preload = join(__dirname, '..', 'preload', 'preload.js');
   const windows = new Windows({ folder: windowFolder, preload, log, quit });
-  setApplicationMenu({
+  const actions = {
     newWindow: () => windows.open(),
     openDataFolder: () => void shell.openPath(dataFolder),
     openDocumentation: () => openExternal('https://etcd.io/docs/', log),
-  });
+  };
+  setApplicationMenu(actions);
+  language.onChange(() => setApplicationMenu(actions));
   app.on('second-instance', () => windows.focus());
   app.on('activate', () => windows.focus());
   windows.open();
@@ -94,12 +99,18 @@ function capabilities() {
   return {
     kind: 'desktop',
     version,
+    language: desktopLanguage(),
     openFolder,
     pickFile,
     launcher: launcherBeside(__dirname),
     terminal: true,
     secrets: systemSecrets(),
   } as const;
+}
+
+/** By the list that a page gets as `navigator.languages`. */
+function desktopLanguage(): Language {
+  return languageOf([app.getLocale(), ...app.getPreferredSystemLanguages()]);
 }
 
 async function pickNewFile(title: string, name: string): Promise<string | null> {
@@ -136,6 +147,7 @@ async function main(): Promise<void> {
     else app.quit();
   } catch (error) {
     await app.whenReady();
+    await speak(languageOfVariable() ?? desktopLanguage());
     giveUp(error);
   }
 }

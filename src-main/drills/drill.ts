@@ -9,11 +9,13 @@ import {
   type ReportFormat,
   throwawayCluster,
 } from '@shared/contract/drills';
+import type { Language } from '@shared/language';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { workloadLimits } from '@shared/contract/workload';
 import { errorText, Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue, pause } from '../base/live';
+import { language as hostLanguage, textsIn } from '../base/texts';
 import type { Log } from '../base/log';
 import type { PerConnection } from '../base/per-connection';
 import type { Connections } from '../connections/connections';
@@ -22,6 +24,7 @@ import type { Patterns } from '../patterns/patterns';
 import type { Timelines } from '../timeline/timelines';
 import type { Workloads } from '../workload/workloads';
 import { perform } from './actions';
+import { drillDictionary } from './dictionary';
 import { reportOf } from './report/report';
 import { reportText, type Seen } from './report/report-text';
 import { timelineSvg } from './report/timeline-svg';
@@ -52,7 +55,7 @@ export class Drill implements Disposable {
   readonly #state: LiveValue<DrillRun>;
   readonly #abort = new AbortController();
   #goOn = (): void => undefined;
-  #seen: Seen = { picture: '', stories: [], changedTo: null };
+  #seen: Seen = { picture: () => '', stories: [], changedTo: null };
 
   constructor(order: DrillOrder, needs: DrillNeeds) {
     this.#order = order;
@@ -93,9 +96,10 @@ export class Drill implements Disposable {
   }
 
   /** Null until it has ended. */
-  report(format: ReportFormat): string | null {
+  async report(format: ReportFormat, language: Language = hostLanguage): Promise<string | null> {
+    const said = { language, words: (await textsIn(language)).drill, dictionary: await drillDictionary(language) };
     const run = this.#state.value;
-    return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#seen) : null;
+    return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#seen, said) : null;
   }
 
   /** Ends it, and deletes its `throwawayCluster`. Throws as deleting a cluster does. */

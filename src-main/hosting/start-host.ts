@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { Language } from '@shared/language';
 import { errorText } from '../base/failure';
 import type { DataFolder } from '../base/files/data-folder';
 import { fileLog } from '../base/files/file-log';
@@ -11,12 +12,15 @@ import type { Role } from '../control/protocol';
 import { ControlServer } from '../control/server';
 import { disposeWhenStarted, type Engine, startEngine } from '../engine';
 import { SettingsStore } from '../settings/settings';
+import { followLanguage } from './follow-language';
 import { takeDataFolder } from './take-folder';
 
 export interface StartedHost {
   readonly folder: DataFolder;
   readonly log: Log;
   readonly settings: SettingsStore;
+  /** What the host's own texts are in. */
+  readonly language: Live<Language>;
   /** Still starting, so that a window can load meanwhile. */
   readonly engine: Promise<Engine>;
   /** Who is connected to the control socket. */
@@ -36,6 +40,7 @@ export async function startHost(
   const log = withRateLimit(fileLog(join(dataFolder, 'log', 'engine.log')));
   logUncaughtErrors(log);
   const settings = new SettingsStore(dataFolder, log);
+  const language = await followLanguage(settings.state, store, host.language);
   const engine = startEngine({ dataFolder, settings, host, log });
   // The caller reports a failure, which can come before this function returns.
   engine.catch(() => undefined);
@@ -47,5 +52,5 @@ export async function startHost(
     // Some file systems have no sockets, and the window works without one.
     log.error('commands cannot reach this engine', { reason: errorText(error) });
   });
-  return { folder, log, settings, engine, clients: control.clients };
+  return { folder, log, settings, language, engine, clients: control.clients };
 }

@@ -64,7 +64,7 @@ export function refuseUnreadable(error: Error, socket: Duplex): void {
   // The rest of the request fails again. It is read anyway, or the browser would get a reset in place of the page.
   else if (socket.writable) {
     const head = `HTTP/1.1 431 Request Header Fields Too Large\r\nContent-Type: ${HTML}\r\nConnection: close`;
-    socket.end(`${head}\r\n\r\n${tooManyCookiesPage}`);
+    socket.end(`${head}\r\n\r\n${tooManyCookiesPage()}`);
     setTimeout(() => socket.destroy(), LINGER_MS).unref();
   }
 }
@@ -142,7 +142,7 @@ async function answer(
     return;
   }
   if (token !== null || path === '/rpc' || access.refused(request)) {
-    send(response, 401, HTML, signInPage);
+    send(response, 401, HTML, signInPage());
     return;
   }
   if (await downloads.send(path, response)) return;

@@ -2,9 +2,9 @@ import { COUNTERSIGN_ITEM, KEY_ITEM } from '@shared/session-key';
 import { noticePage } from '../base/host/notice-page';
 import { texts } from '../base/texts';
 
-export const signInPage = noticePage(texts.needsAddress);
+export const signInPage = () => noticePage(texts.needsAddress);
 
-export const tooManyCookiesPage = noticePage(texts.tooManyCookies);
+export const tooManyCookiesPage = () => noticePage(texts.tooManyCookies);
 
 /** Where the script of `signedInPage` is served. */
 export const SIGN_IN_SCRIPT_PATH = '/door.js';

@@ -77,6 +77,7 @@ it('settings that an older app wrote hold as they were, and are written with the
   const store = new SettingsStore(folder, silentLog);
   const kept = {
     theme: 'dark',
+    language: 'system',
     interfaceSize: 100,
     etcdPaths: ['/opt/etcd'],
     mirror: '',
@@ -87,7 +88,7 @@ it('settings that an older app wrote hold as they were, and are written with the
   expect(store.state.value).toEqual({ ...kept, problem: null });
   store.update({ refreshMs: 2000 });
   const written = await readFile(join(folder, 'settings.json'), 'utf8');
-  expect(JSON.parse(written)).toEqual({ version: 3, ...kept, refreshMs: 2000 });
+  expect(JSON.parse(written)).toEqual({ version: 4, ...kept, refreshMs: 2000 });
   expect(new SettingsStore(folder, silentLog).state.value).toEqual({
     ...kept,
     refreshMs: 2000,
@@ -100,6 +101,7 @@ it('settings of format 1 without an own etcd open whole, and then keep several',
   const store = new SettingsStore(folder, silentLog);
   expect(store.state.value).toEqual({
     theme: 'light',
+    language: 'system',
     interfaceSize: 125,
     etcdPaths: [],
     mirror: '',
@@ -117,6 +119,7 @@ it('settings of format 2 open whole, and then keep a mirror', async () => {
   new SettingsStore(folder, silentLog).update({ mirror: 'https://mirror.example/etcd' });
   expect(new SettingsStore(folder, silentLog).state.value).toEqual({
     theme: 'dark',
+    language: 'system',
     interfaceSize: 110,
     etcdPaths: ['/a', '/b'],
     mirror: 'https://mirror.example/etcd',
@@ -126,6 +129,14 @@ it('settings of format 2 open whole, and then keep a mirror', async () => {
     problem: null,
   });
   expect(await chosenMirror(folder)).toBe('https://mirror.example/etcd');
+});
+
+it('settings of format 3 open whole, and then keep a language', async () => {
+  await writeFile(join(folder, 'settings.json'), await sample('settings-v3.json'));
+  const before = new SettingsStore(folder, silentLog).state.value;
+  expect(before).toMatchObject({ language: 'system', theme: 'dark', mirror: 'https://mirror.example/etcd' });
+  new SettingsStore(folder, silentLog).update({ language: 'zh-CN' });
+  expect(new SettingsStore(folder, silentLog).state.value).toEqual({ ...before, language: 'zh-CN' });
 });
 
 it.each([
@@ -141,7 +152,7 @@ it('settings of a newer app are said to be that and left alone: the defaults hol
   const file = join(folder, 'settings.json');
   const bytes = await sample('settings-v99.json');
   await writeFile(file, bytes);
-  const problem = { code: 'FILE_NEWER', data: { path: file, version: 99, known: 3 } };
+  const problem = { code: 'FILE_NEWER', data: { path: file, version: 99, known: 4 } };
   const store = new SettingsStore(folder, silentLog);
   expect(store.state.value).toEqual({ ...defaultSettings, problem });
   expect(store.update({ theme: 'dark' })).toEqual({ ...defaultSettings, theme: 'dark' });

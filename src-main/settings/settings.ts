@@ -10,6 +10,7 @@ import type { Log } from '../base/log';
 
 export const defaultSettings: Settings = {
   theme: 'system',
+  language: 'system',
   interfaceSize: 100,
   etcdPaths: [],
   mirror: '',
@@ -21,8 +22,11 @@ export const defaultSettings: Settings = {
 /** The settings on disk. Settings that a later version adds are missing there and get their default. */
 const stored = v.partial(settingsValues);
 
+/** Format 3 had no language. */
+const storedV3 = v.omit(stored, ['language']);
+
 /** Format 2 had no mirror. */
-const storedV2 = v.omit(stored, ['mirror']);
+const storedV2 = v.omit(storedV3, ['mirror']);
 
 /** Format 1 had one path for the user's own etcd. Its other fields are those of format 2. */
 const storedV1 = v.looseObject({ etcdPath: v.nullish(v.string()) });
@@ -32,6 +36,7 @@ export const settingsFormat = FileFormat.first(storedV1)
   .next(storedV2, ({ etcdPath, ...others }) =>
     v.parse(storedV2, { ...others, etcdPaths: etcdPath ? [etcdPath] : [] }),
   )
+  .next(storedV3, (settings) => settings)
   .next(stored, (settings) => settings);
 
 /** Some of the settings; undefined ones stay unchanged. */
@@ -81,6 +86,7 @@ export class SettingsStore {
 function changed(settings: Settings, change: SettingsChange): Settings {
   return {
     theme: change.theme ?? settings.theme,
+    language: change.language ?? settings.language,
     interfaceSize: change.interfaceSize ?? settings.interfaceSize,
     etcdPaths: change.etcdPaths ?? settings.etcdPaths,
     mirror: change.mirror ?? settings.mirror,

@@ -22,5 +22,5 @@ export const useSettings = defineStore('settings', () => {
     }
   }
 
-  return { state: feed.state, failure: feed.failure, stale: feed.stale, refused, update };
+  return { state: feed.state, failure: feed.failure, error: feed.error, stale: feed.stale, refused, update };
 });

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { languages } from '../language';
 import { live, procedure } from './base/procedures';
 import { databaseTasks, drillScript, drillSize, expectation, nodeVerbs } from './drill-script';
 import type { Cluster } from './local';
@@ -163,11 +164,15 @@ const order = v.object({
 });
 export type DrillOrder = v.InferOutput<typeof order>;
 
+const language = v.picklist(languages);
+
 export const drills = {
   /** The built-in drills, then the user's own. */
   list: live(v.object({}), v.array(listed)),
   /** Reads the user's files again, and returns what `list` has then. */
   reload: procedure.output(v.array(listed)),
+  /** The texts of the built-in drills in a language, by their English. */
+  dictionary: procedure.input(v.object({ language })).output(v.record(v.string(), v.string())),
   read: procedure.input(v.object({ yaml })).output(reading),
   /** Saves a copy instead when the drill is built in, or no longer has the text `before`. */
   save: procedure
@@ -185,7 +190,7 @@ export const drills = {
   /** Ends the drill, and deletes its `throwawayCluster`. */
   close: procedure.output(v.void()),
   /** The report as the text of a file; null until the drill has ended. */
-  report: procedure.input(v.object({ format: v.picklist(reportFormats) })).output(v.nullable(v.string())),
+  report: procedure.input(v.object({ format: v.picklist(reportFormats), language: v.optional(language) })).output(v.nullable(v.string())),
 };
 
 /** The cluster that goes with a drill. One that the user has renamed or set to keep running stays. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { languages } from '../language';
 import { isLoopback } from '../loopback';
 import { live, procedure } from './base/procedures';
 import { failureValue } from './base/failures';
@@ -34,6 +35,7 @@ export function isMirror(text: string): boolean {
 
 export const settingsValues = v.object({
   theme: v.picklist(['system', 'light', 'dark']),
+  language: v.picklist(['system', ...languages]),
   /** The zoom of the whole window, in percent. */
   interfaceSize: v.picklist(INTERFACE_SIZES),
   /** Folders or files of the user's own etcds, the preferred one first. */

@@ -1,3 +1,4 @@
+import type { Language } from '@shared/language';
 import type { AppInfo } from '@shared/contract/app';
 import type { Launcher } from '../programs/launcher';
 
@@ -16,6 +17,8 @@ export type OpenSecrets = () => Promise<Secrets | null>;
 
 /** What the host can do for the engine. */
 export interface HostCapabilities {
+  /** The user's language, where the host knows it better than the locale does. */
+  readonly language?: Language;
   readonly kind: AppInfo['host'];
   /** The app's version. */
   readonly version: string;

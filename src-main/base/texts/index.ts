@@ -1,17 +1,38 @@
-import { type Language, usersLanguage } from '@shared/language';
+/// <reference types="vite/types/importMeta.d.ts" />
+import type { Language, Translation } from '@shared/language';
 import { en } from './en';
 
 /** What every language has: the texts that English has. */
-export type HostTexts = typeof en;
+export type HostTexts = Translation<typeof en>;
 
-/** A language is a file beside this one. */
-const languages: Readonly<Record<Language, HostTexts>> = { en };
+const files = import.meta.glob<HostTexts>('./zh-CN.ts', { import: 'zhCN' });
 
-/** The language of the hosts: the system's, by the rule that the window follows. */
-export const language = usersLanguage();
+/** A language is a file beside this one, which loads when it is needed. */
+export async function textsIn(wanted: Language): Promise<HostTexts> {
+  return (await files[`./${wanted}.ts`]?.()) ?? en;
+}
+
+/** The language of this process. */
+export let language: Language = 'en';
 
 /**
  * All that a host says outside of a window's page: native menus and dialogs, pages that stand in for the window, the
- * terminal that it was started in, and why it could not start.
+ * terminal that it was started in, and why it could not start. Read a text when it is said: the language can change.
  */
-export const texts: HostTexts = languages[language];
+export let texts: HostTexts = en;
+
+let latest: Language = 'en';
+let isFixed = false;
+
+/** Loads a language and switches to it, unless another was asked for meanwhile. */
+export async function speak(wanted: Language): Promise<void> {
+  if (isFixed) return;
+  latest = wanted;
+  const loaded = await textsIn(wanted);
+  if (latest === wanted) [language, texts] = [wanted, loaded];
+}
+
+/** For a process whose output a program reads. */
+export function keepEnglish(): void {
+  isFixed = true;
+}

@@ -8,19 +8,31 @@ import {
   summaryOf,
 } from '@shared/contract/drills';
 import type { Story } from '@shared/contract/stories';
+import { type DrillDictionary, translatedDrill } from '@shared/drill-words';
+import type { Language } from '@shared/language';
 import { inMarkdown } from '@shared/markdown';
 import { sentenceIn, titleIn } from '@shared/story/sentences';
+import { padToWidth, textWidth } from '@shared/text-width';
 import { visibleText } from '@shared/visible-text';
 import { escapeHtml } from '../../base/host/notice-page';
-import { language, texts } from '../../base/texts';
+import type { HostTexts } from '../../base/texts';
 
 /** Its first row has the titles. */
 type Table = readonly (readonly string[])[];
 
+type Words = HostTexts['drill'];
+
+/** What a report is written with. JSON is never translated. */
+interface ReportLanguage {
+  readonly language: Language;
+  readonly words: Words;
+  readonly dictionary: DrillDictionary;
+}
+
 /** What the timeline showed when the drill ended. */
 export interface Seen {
   /** SVG. */
-  readonly picture: string;
+  readonly picture: (words: Words) => string;
   readonly stories: readonly Story[];
   /** The last size and version of the cluster that differed from those at the start. */
   readonly changedTo: { readonly nodes: number; readonly etcd: string } | null;
@@ -35,32 +47,33 @@ const STYLE = [
 /** A report as the text of a file. The HTML has the timeline's picture in it, and needs no other file. */
 export function reportText(
   format: ReportFormat,
-  run: DrillRun,
+  written: DrillRun,
   report: DrillReport,
   { picture, stories, changedTo }: Seen,
+  { language, words, dictionary }: ReportLanguage,
 ): string {
+  const run = format === 'json' ? written : translatedDrill(written, dictionary);
   const { title, nodes, startedAt, steps } = run;
   const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
   if (format === 'json')
     return `${asciiJson({ ...about, ...(changedTo && { changedTo }), ...report, steps })}\n`;
-  const hints = report.promises.lease.outcome === 'broken' ? [texts.drill.revokedHint] : [];
-  const changes = changedTo ? [texts.drill.changedTo(changedTo.nodes, changedTo.etcd)] : [];
-  const summary = [
-    texts.drill.summary[summaryOf(report)],
+  const hints = report.promises.lease.outcome === 'broken' ? [words.revokedHint] : [];
+  const changes = changedTo ? [words.changedTo(changedTo.nodes, changedTo.etcd)] : [];
+  const summary = words.wording.inTurn([
+    words.summary[summaryOf(report)],
     ...hints,
-    texts.drill.about(about),
+    words.about(about),
     ...changes,
-  ].join(' ');
-  const tables = tablesOf(run, report, stories).filter((table) => table.length > 1);
+  ]);
+  const tables = tablesOf(run, report, stories, words).filter((table) => table.length > 1);
   if (format === 'md')
     return `${[`# ${inMarkdown(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
   const head = `<meta charset="utf-8"><title>${asHtml(title)}</title><style>${STYLE}</style>`;
-  const body = `<h1>${asHtml(title)}</h1><p>${asHtml(summary)}</p>${picture}${tables.map(htmlOf).join('')}`;
+  const body = `<h1>${asHtml(title)}</h1><p>${asHtml(summary)}</p>${picture(words)}${tables.map(htmlOf).join('')}`;
   return `<!doctype html><html lang="${language}">${head}${body}</html>\n`;
 }
 
-function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly Story[]): readonly Table[] {
-  const words = texts.drill;
+function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly Story[], words: Words): readonly Table[] {
   const { wording } = words;
   const ms = (micros: number | null) => (micros === null ? '–' : `${Math.round(micros / 1000)} ms`);
   return [
@@ -83,7 +96,7 @@ function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly St
       words.stepTitles,
       ...steps.map(({ title, notes }) => [
         title,
-        wording.inTurn(notes.map((note) => `${words.note(note)}.`)),
+        wording.inTurn(notes.map((note) => words.note(note) + wording.fullStop)),
       ]),
     ],
     [
@@ -100,10 +113,10 @@ function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly St
 function markdownOf(table: Table): string {
   const [titles = [], ...rows] = table.map((row) => row.map(inMarkdown));
   const widths = titles.map((title, column) =>
-    Math.min(70, Math.max(title.length, ...rows.map((row) => row[column]?.length ?? 0))),
+    Math.min(70, Math.max(textWidth(title), ...rows.map((row) => textWidth(row[column] ?? '')))),
   );
   return [titles, widths.map((width) => '-'.repeat(width)), ...rows]
-    .map((row) => `| ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join(' | ')} |`)
+    .map((row) => `| ${row.map((cell, column) => padToWidth(cell, widths[column] ?? 0)).join(' | ')} |`)
     .join('\n');
 }
 

@@ -1,7 +1,8 @@
+import { textWidth } from '@shared/text-width';
 import type { Period } from '@shared/contract/moments';
 import type { Phase } from '@shared/contract/timeline';
 import { escapeHtml } from '../../base/host/notice-page';
-import { texts } from '../../base/texts';
+import type { HostTexts } from '../../base/texts';
 import type { Timeline } from '../../timeline/timeline';
 
 const [WIDTH, NAMES, ROW, BAND, LETTER] = [1000, 60, 30, 20, 7];
@@ -22,9 +23,13 @@ const fills: Readonly<Record<Phase | 'cutOff' | 'writes' | 'ink', string>> = {
 };
 
 /** All of a timeline as a picture that needs no script: its lanes, and below them the writes and failures. */
-export function timelineSvg(timeline: Timeline): string {
+export function timelineSvg(timeline: Timeline): (words: HostTexts['drill']) => string {
   const frame = { from: timeline.moments[0]?.at ?? 0, to: timeline.end, pixels: WIDTH / 2 };
-  const { lanes, clients } = timeline.picture(frame);
+  const picture = timeline.picture(frame);
+  return (words) => drawn(frame, picture, words);
+}
+
+function drawn(frame: Period, { lanes, clients }: ReturnType<Timeline['picture']>, words: HostTexts['drill']): string {
   const xOf = (at: number) =>
     NAMES + Math.round(((at - frame.from) / (frame.to - frame.from)) * (WIDTH - NAMES));
   const box = ({ from, to }: Period, y: number, height: number, fill: string, title = '') =>
@@ -38,9 +43,9 @@ export function timelineSvg(timeline: Timeline): string {
   const bands = lanes.flatMap(({ node, spans }, row) => [
     label(node, 0, row),
     ...spans.map((span) => {
-      const text = texts.drill.span(span);
+      const text = words.span(span);
       const look = span.isCutOff ? 'cutOff' : span.phase;
-      const hasRoom = xOf(span.to) - xOf(span.from) > text.length * LETTER + 5;
+      const hasRoom = xOf(span.to) - xOf(span.from) > textWidth(text) * LETTER + 5;
       const words = hasRoom
         ? label(text, xOf(span.from) + 5, row, look === 'leader' ? fills.ink : '#fff')
         : '';
@@ -62,8 +67,8 @@ export function timelineSvg(timeline: Timeline): string {
   );
   const parts = [
     ...bands,
-    ...bars(texts.drill.writes, 'writesPerSecond', lanes.length, fills.writes),
-    ...bars(texts.drill.failures, 'failedPerSecond', lanes.length + 1, fills.down),
+    ...bars(words.writes, 'writesPerSecond', lanes.length, fills.writes),
+    ...bars(words.failures, 'failedPerSecond', lanes.length + 1, fills.down),
     ...axis,
   ];
   return element(

@@ -8,6 +8,7 @@ import AboutSection from './AboutSection.vue';
 import AppearanceSection from './AppearanceSection.vue';
 import DataSection from './DataSection.vue';
 import EtcdSection from './EtcdSection.vue';
+import LanguageSection from './LanguageSection.vue';
 import RefreshSection from './RefreshSection.vue';
 import { useSettings } from '../../settings/settings';
 
@@ -34,6 +35,7 @@ const unread = computed(() => {
       <UiFailure v-if="refused" class="my-3" :error="refused" />
       <div>
         <AppearanceSection />
+<LanguageSection />
         <EtcdSection />
         <RefreshSection />
         <DataSection />

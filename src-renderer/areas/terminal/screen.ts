@@ -1,6 +1,7 @@
 import { shown } from '@shared/visible-text';
 import { FitAddon } from '@xterm/addon-fit';
 import { SearchAddon } from '@xterm/addon-search';
+import { Unicode11Addon } from '@xterm/addon-unicode11';
 import { WebLinksAddon } from '@xterm/addon-web-links';
 import { WebglAddon } from '@xterm/addon-webgl';
 import { type IDisposable, Terminal } from '@xterm/xterm';
@@ -108,6 +109,9 @@ export class Screen implements OutputSink {
       theme: themeOf(),
       windowsPty: windowsBuild === undefined ? {} : { backend: 'conpty', buildNumber: windowsBuild },
     });
+    // Xterm's own widths are those of Unicode 6, so emoji would overlap what follows them.
+    this.#terminal.loadAddon(new Unicode11Addon());
+    this.#terminal.unicode.activeVersion = '11';
     this.#terminal.loadAddon(this.#fit);
     this.#terminal.loadAddon(this.#search);
     searchByRows(this.#terminal, this.#search);

@@ -48,6 +48,11 @@ import doctor from './doctor';
 /** How figures are written, as a BCP 47 tag. */
 export const locale = 'en-US';
 
+export const units = { ms: 'ms', s: 's', min: 'min', h: 'h' };
+
+/** What stands between the names of a list. */
+export const comma = ', ';
+
 /** All texts of the window, a file for each capability. */
 export const texts = {
   shell,

@@ -11,6 +11,7 @@ export default {
     size: 'Interface size',
     percent: '{n} %',
   },
+  language: { title: 'Language', system: 'Automatic' },
   refresh: {
     title: 'Member status',
     text: 'How often each healthy member is asked for its status. A member that hangs can look healthy for that long, plus a few seconds.',

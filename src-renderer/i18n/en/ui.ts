@@ -11,6 +11,7 @@ export default {
   held: 'Waiting for a leader: nothing was sent yet. If you close this, it keeps waiting.',
   heldEarlier:
     'An earlier change is still waiting for a leader. | {n} earlier changes are still waiting for a leader.',
+  notifications: 'Notifications ({hotkey})',
   notification: 'Notification',
   copyDetails: 'Copy details',
   copied: 'Copied',

@@ -18,7 +18,11 @@ const names: Readonly<Record<string, TextKey>> = {
   '$ unchanged lines': 'ui.editor.unchangedLines',
 };
 
+const phrases: Record<string, string> = {};
+// CodeMirror reads a phrase when it says it, so an open editor follows a switch of the language.
+for (const [phrase, name] of Object.entries(names)) Object.defineProperty(phrases, phrase, { get: () => t(name), enumerable: true });
+
 /** CodeMirror's phrases in the user's language, for `EditorState.phrases`. */
 export function useEditorPhrases(): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(names).map(([phrase, name]) => [phrase, t(name)]));
+  return phrases;
 }

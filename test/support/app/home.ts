@@ -36,6 +36,7 @@ export class TestHome {
   env(): Record<string, string> {
     const own = {
       QUORATE_DATA: this.data,
+      QUORATE_LANG: 'en',
       HOME: this.folder,
       XDG_CONFIG_HOME: join(this.folder, 'config'),
       XDG_CACHE_HOME: join(this.folder, 'cache'),

@@ -159,7 +159,7 @@ export function openBrowser(): Promise<Browser> {
 }
 
 export async function openPage(browser: Browser, url: string): Promise<Page> {
-  const context = await browser.newContext({ viewport: WINDOW });
+  const context = await browser.newContext({ viewport: WINDOW, locale: 'en-US' });
   const page = await context.newPage();
   page.setDefaultTimeout(ACTION_LIMIT_MS);
   await page.goto(url);

@@ -1,0 +1,19 @@
+/// <reference types="vite/types/importMeta.d.ts" />
+import { texts as english } from '../en/index';
+
+export const locale = 'zh-CN';
+
+export const units = { ms: '毫秒', s: '秒', min: '分钟', h: '小时' };
+
+export const comma = '、';
+
+const files = import.meta.glob<object>(['./*.ts', './keys/*.ts', '!./index.ts'], { import: 'default', eager: true });
+const stories = import.meta.glob<object>('../../../src-shared/story/zh-CN.ts', { import: 'default', eager: true });
+
+const groups = [
+  ...Object.entries(files).map(([path, group]) => [path.replace(/^.*\/|\.ts$/g, ''), group] as const),
+  ...Object.values(stories).map((group) => ['story', group] as const),
+];
+
+/** A group of texts is the file of its name. One that is not translated is English. */
+export const texts = { ...english, ...Object.fromEntries(groups.filter(([name]) => name in english)) };
