@@ -4,6 +4,7 @@ import { LiveValue } from '../base/live';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
+import { drillDictionary } from './dictionary';
 import { Drill, type DrillNeeds } from './drill';
 import { DrillLibrary } from './library';
 import { readDrill } from './read-drill';
@@ -29,6 +30,7 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
   const router = {
     list: os.list.handler(async ({ signal }) => serveLive(await library.list(), signal)),
     reload: os.reload.handler(async () => (await library.list()).value),
+    dictionary: os.dictionary.handler(({ input }) => drillDictionary(input.language)),
     read: os.read.handler(({ input }) => readDrill(input.yaml)),
     save: os.save.handler(async ({ input }) => ({
       id: await library.save(input.id, input.before, input.yaml),
@@ -45,7 +47,7 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
     next: os.next.handler(({ input }) => drill?.next(input.after)),
     turnPage: os.turnPage.handler(({ input }) => drill?.turnPage(input.by)),
     close: os.close.handler(() => (closing ??= close().finally(() => (closing = null)))),
-    report: os.report.handler(({ input }) => drill?.report(input.format) ?? null),
+    report: os.report.handler(({ input }) => drill?.report(input.format, input.language) ?? null),
   };
   return { router, dispose: () => closing ?? drill?.quit() } satisfies Area<unknown>;
 }

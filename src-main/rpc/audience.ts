@@ -8,6 +8,7 @@ const OPEN: ReadonlySet<string> = new Set([
   'app.stage',
   'local.watch',
   'members.watch',
+  'drills.dictionary',
   'drills.watch',
   'timeline.open',
   'timeline.rows',

@@ -7,7 +7,9 @@ const glossary = computed(() => {
   const hints = new Map(
     TERMS.map((term) => [t(`story.glossary.${term}.word`), t(`story.glossary.${term}.means`)]),
   );
-  return { hints, words: new RegExp(`\\b((?:${[...hints.keys()].join('|')})s?)\\b`) };
+  // Chinese has no spaces between words.
+  const words = [...hints.keys()].map((word) => (/^\w/.test(word) ? `\\b${word}s?\\b` : word));
+  return { hints, words: new RegExp(`(${words.join('|')})`) };
 });
 
 /** A sentence in pieces; the words that the glossary explains have a hint. */

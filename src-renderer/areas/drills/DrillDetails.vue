@@ -6,6 +6,7 @@ import {
   type ListedDrill,
   MAX_DRILL_LENGTH,
 } from '@shared/contract/drills';
+import { translatedDrill } from '@shared/drill-words';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { usePendingActions } from '../../actions/pending-actions';
 import { t } from '../../i18n/text';
@@ -66,7 +67,10 @@ watch(
   },
   { immediate: true },
 );
-const script = computed(() => reading.value?.script ?? null);
+const script = computed(() => {
+  const written = reading.value?.script;
+  return written ? translatedDrill(written, drills.dictionary) : null;
+});
 const problemText = (problem: DrillProblem) => t(`drills.problem.${problem.kind}`, problem);
 const assistant: Assistant = {
   complete: wordsAfter,
@@ -74,9 +78,9 @@ const assistant: Assistant = {
     (await read(text))?.problems.map((problem) => ({ ...problem, message: problemText(problem) })) ?? [],
 };
 
-const tabs = (['steps', 'yaml'] as const).map((value) => ({ value, label: t(`drills.tab.${value}`) }));
+const tabs = computed(() => ((['steps', 'yaml'] as const).map((value) => ({ value, label: t(`drills.tab.${value}`) }))));
 const tab = ref(draft.value || drill.path ? 'yaml' : 'steps');
-const sizes = [3, 4, 5, 6, 7, 8, 9].map((n) => ({ value: String(n), label: t('drills.nodes', { n }) }));
+const sizes = computed(() => ([3, 4, 5, 6, 7, 8, 9].map((n) => ({ value: String(n), label: t('drills.nodes', { n }) }))));
 const size = ref('3');
 /** It stays while the YAML has a mistake, so that typing does not reset the user's choice. */
 const scripted = computed<number | undefined>((last) => script.value?.nodes ?? last);

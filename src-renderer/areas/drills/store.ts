@@ -1,9 +1,11 @@
 import type { DrillOrder, ReportFormat } from '@shared/contract/drills';
+import { translatedDrill } from '@shared/drill-words';
 import { defineStore } from 'pinia';
 import * as v from 'valibot';
 import { computed, reactive, watch } from 'vue';
 import { usePendingActions } from '../../actions/pending-actions';
 import { useConnection } from '../../connection/current';
+import { spoken } from '../../i18n/language';
 import { keptOverReload } from '../../navigation/kept';
 import { startPresenting } from '../../navigation/presenting';
 import { engine } from '../../rpc/engine';
@@ -11,6 +13,7 @@ import { useLive } from '../../rpc/live';
 import { download } from '../../ui/files';
 import { askBeforeLeaving } from '../../ui/form/unsaved';
 import { announceFailure } from '../../words/announce';
+import { useDrillDictionary } from './dictionary';
 
 /** An edit that is not saved, and the text that it began with. */
 interface Draft {
@@ -23,7 +26,11 @@ export const useDrills = defineStore('drills', () => {
   const connection = useConnection();
   const { run: act, busy } = usePendingActions();
   const feed = useLive((signal) => engine.drills.watch({}, { signal }));
-  const run = computed(() => feed.state.value?.run ?? null);
+  const dictionary = useDrillDictionary();
+  const run = computed(() => {
+    const written = feed.state.value?.run;
+    return written ? translatedDrill(written, dictionary.value) : null;
+  });
   const drafts = reactive(new Map<string, Draft>());
   askBeforeLeaving(() => drafts.size > 0);
 
@@ -47,6 +54,7 @@ export const useDrills = defineStore('drills', () => {
 
   return {
     run,
+    dictionary,
     drafts,
     chosen: keptOverReload('drills.chosen', v.string(), 'kill-leader'),
     present,
@@ -66,7 +74,7 @@ export const useDrills = defineStore('drills', () => {
     isClosing: computed(() => busy('close drill')),
     saveReport: (format: ReportFormat) =>
       act('save report', async () =>
-        download(`drill-report.${format}`, (await engine.drills.report({ format })) ?? ''),
+        download(`drill-report.${format}`, (await engine.drills.report({ format, language: spoken().language })) ?? ''),
       ),
   };
 });
