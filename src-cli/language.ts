@@ -21,7 +21,9 @@ function languageOfSettings(): Language | undefined {
   try {
     if (!statSync(file).isFile()) return undefined;
     const settings: unknown = JSON.parse(readFileSync(file, 'utf8'));
-    return settings instanceof Object && 'language' in settings ? languageNamed(String(settings.language)) : undefined;
+    return settings instanceof Object && 'language' in settings
+      ? languageNamed(String(settings.language))
+      : undefined;
   } catch {
     return undefined;
   }

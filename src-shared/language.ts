@@ -26,7 +26,9 @@ export type Leaves<T> = {
 /** Nested texts as a list, each with its key. */
 export function leavesOf(group: object, above = ''): (readonly [key: string, text: unknown])[] {
   return Object.entries(group).flatMap(([name, text]: [string, unknown]) =>
-    typeof text === 'object' && text !== null ? leavesOf(text, `${above}${name}.`) : [[`${above}${name}`, text] as const],
+    typeof text === 'object' && text !== null
+      ? leavesOf(text, `${above}${name}.`)
+      : [[`${above}${name}`, text] as const],
   );
 }
 

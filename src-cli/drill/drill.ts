@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { drillSize } from '@shared/contract/drill-script';
 import type { DrillOrder } from '@shared/contract/drills';
+import { type DrillDictionary, translatedDrill } from '@shared/drill-words';
 import * as v from 'valibot';
 import { failureOf } from '../../src-main/base/failure';
 import { PRIVATE_FILE } from '../../src-main/base/files/modes';
@@ -43,13 +44,14 @@ export async function drill({
   for (const file of [options.html, options.record])
     if (file && !(await isWritable(file)))
       throw new CommandError('NOT_WRITABLE', say.notWritable(file), say.chooseFile);
+  const dictionary = await drillDictionary(language);
   const services = await temporaryServices(parts, options.etcd);
   await services.toolchain.looked;
   if (signal.aborted) return COULD_NOT_RUN;
   const etcdPath = etcdOf(services, options.etcd);
   const running = parts.add(new Drill({ script, nodes, etcdPath, isStepwise: false }, services));
   signal.addEventListener('abort', () => running.dispose());
-  tellSteps(running, output);
+  tellSteps(running, output, dictionary);
   await running.ended;
   const { phase, cluster } = running.state.value;
   if (phase.kind === 'failed') output.problem(whyStopped(phase.failure));
@@ -87,11 +89,11 @@ function whyStopped(failure: FailureValue | null): Problem {
   return { ...problem, message: say.stopped(problem.message), next: advice[failure.code] ?? problem.next };
 }
 
-function tellSteps({ state }: Drill, output: Output): void {
+function tellSteps({ state }: Drill, output: Output, dictionary: DrillDictionary): void {
   let told = -1;
   output.progress(say.starting);
   state.onChange(() => {
-    const { step, steps, phase } = state.value;
+    const { step, steps, phase } = translatedDrill(state.value, dictionary);
     if (phase.kind !== 'acting' || step === told) return;
     told = step;
     output.note(`${step + 1}/${steps.length} ${steps[step]?.title ?? ''}`);

@@ -11,7 +11,10 @@ export function newProgram(name: string): Command {
     .helpOption('-h, --help', texts.program.help)
     .helpCommand(false)
     .configureHelp({ displayWidth: textWidth })
-    .configureOutput({ outputError: () => undefined, writeOut: (help) => process.stdout.write(inOwnWords(help)) })
+    .configureOutput({
+      outputError: () => undefined,
+      writeOut: (help) => process.stdout.write(inOwnWords(help)),
+    })
     .exitOverride();
 }
 
@@ -36,7 +39,9 @@ export async function parse(program: Command, args: readonly string[]): Promise<
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return FINE;
-    const message = inOwnWords(error.message.replace(/^error: /, '')).replace(/^./, (first) => first.toUpperCase());
+    const message = inOwnWords(error.message.replace(/^error: /, '')).replace(/^./, (first) =>
+      first.toUpperCase(),
+    );
     new Output(args.includes('--json')).problem({
       code: 'USAGE',
       message,

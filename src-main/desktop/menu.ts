@@ -19,7 +19,10 @@ const reload = (): MenuItemConstructorOptions => ({
 const separator: MenuItemConstructorOptions = { type: 'separator' };
 
 /** Electron's own labels for its roles are English. */
-const item = (role: NonNullable<MenuItemConstructorOptions['role']>, name: keyof typeof texts.menu): MenuItemConstructorOptions => ({ role, label: texts.menu[name] });
+const item = (
+  role: NonNullable<MenuItemConstructorOptions['role']>,
+  name: keyof typeof texts.menu,
+): MenuItemConstructorOptions => ({ role, label: texts.menu[name] });
 
 /**
  * Sets the menu for what a window's own commands do not cover: windows and the clipboard. It is at the top of
@@ -42,12 +45,35 @@ export function setApplicationMenu(actions: MenuActions, mac = process.platform 
         ...(mac ? [] : [item('quit', 'quit')]),
       ],
     },
-    { label: texts.menu.edit, submenu: [item('undo', 'undo'), item('redo', 'redo'), separator, item('cut', 'cut'), item('copy', 'copy'), item('paste', 'paste'), separator, item('selectAll', 'selectAll')] },
+    {
+      label: texts.menu.edit,
+      submenu: [
+        item('undo', 'undo'),
+        item('redo', 'redo'),
+        separator,
+        item('cut', 'cut'),
+        item('copy', 'copy'),
+        item('paste', 'paste'),
+        separator,
+        item('selectAll', 'selectAll'),
+      ],
+    },
     {
       label: texts.menu.view,
-      submenu: [reload(), item('toggleDevTools', 'devTools'), separator, item('togglefullscreen', 'fullScreen')],
+      submenu: [
+        reload(),
+        item('toggleDevTools', 'devTools'),
+        separator,
+        item('togglefullscreen', 'fullScreen'),
+      ],
     },
-    { ...item('windowMenu', 'window'), submenu: [item('minimize', 'minimize'), ...(mac ? [item('zoom', 'zoom'), separator, item('front', 'front')] : [item('close', 'close')])] },
+    {
+      ...item('windowMenu', 'window'),
+      submenu: [
+        item('minimize', 'minimize'),
+        ...(mac ? [item('zoom', 'zoom'), separator, item('front', 'front')] : [item('close', 'close')]),
+      ],
+    },
     {
       ...item('help', 'help'),
       submenu: [
@@ -61,5 +87,16 @@ export function setApplicationMenu(actions: MenuActions, mac = process.platform 
 
 function appMenu(): MenuItemConstructorOptions {
   const hiding = [item('hide', 'hide'), item('hideOthers', 'hideOthers'), item('unhide', 'showAll')];
-  return { role: 'appMenu', submenu: [item('about', 'about'), separator, item('services', 'services'), separator, ...hiding, separator, item('quit', 'quit')] };
+  return {
+    role: 'appMenu',
+    submenu: [
+      item('about', 'about'),
+      separator,
+      item('services', 'services'),
+      separator,
+      ...hiding,
+      separator,
+      item('quit', 'quit'),
+    ],
+  };
 }

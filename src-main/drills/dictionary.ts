@@ -5,7 +5,10 @@ import type { Language } from '@shared/language';
 import * as v from 'valibot';
 import { builtIn, idOfFile } from './built-in';
 
-const files = import.meta.glob<string>('../../resources/drills/*/*.yaml', { query: '?raw', import: 'default' });
+const files = import.meta.glob<string>('../../resources/drills/*/*.yaml', {
+  query: '?raw',
+  import: 'default',
+});
 
 const drillTexts = v.object({
   title: v.string(),
@@ -21,7 +24,9 @@ export async function drillDictionary(language: Language): Promise<DrillDictiona
     const { parse } = await import('yaml');
     const textsOf = (yaml: string) => textsOfDrill(v.parse(drillTexts, parse(yaml)));
     const said = textsOf(await load());
-    textsOf(builtIn.get(idOfFile(path)) ?? '').forEach((text, index) => (dictionary[text] ??= said[index] ?? text));
+    textsOf(builtIn.get(idOfFile(path)) ?? '').forEach(
+      (text, index) => (dictionary[text] ??= said[index] ?? text),
+    );
   }
   return dictionary;
 }

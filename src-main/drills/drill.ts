@@ -97,7 +97,11 @@ export class Drill implements Disposable {
 
   /** Null until it has ended. */
   async report(format: ReportFormat, language: Language = hostLanguage): Promise<string | null> {
-    const said = { language, words: (await textsIn(language)).drill, dictionary: await drillDictionary(language) };
+    const said = {
+      language,
+      words: (await textsIn(language)).drill,
+      dictionary: await drillDictionary(language),
+    };
     const run = this.#state.value;
     return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#seen, said) : null;
   }

@@ -45,4 +45,4 @@ export async function speak(language: Language): Promise<void> {
   if (wanted === language && holder.value.language !== language) holder.value = { ...folder, language };
 }
 
-export const { language, locale } = english;
+export const { language } = english;

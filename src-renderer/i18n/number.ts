@@ -30,5 +30,7 @@ export function duration(figure: number | string, unit: keyof Spoken['units']): 
 
 /** With exactly one digit after the decimal separator. */
 export function inTenths(value: number): string {
-  return spoken().locale === 'en-US' && /^\d(\.\d)?$/.test(String(value)) ? value.toFixed(1) : anyTenths(value);
+  return spoken().locale === 'en-US' && /^\d(\.\d)?$/.test(String(value))
+    ? value.toFixed(1)
+    : anyTenths(value);
 }

@@ -44,7 +44,11 @@ test('a language that lacks a text does not compile', () => {
   const { close, ...uiWithoutClose } = ui;
   // @ts-expect-error `ui.close` is not there.
   const lacking: Texts = { ...others, ui: uiWithoutClose };
-  const whole: LanguageFolder = { ...en, locale: 'de-DE', texts: { ...lacking, ui: { ...uiWithoutClose, close } } };
+  const whole: LanguageFolder = {
+    ...en,
+    locale: 'de-DE',
+    texts: { ...lacking, ui: { ...uiWithoutClose, close } },
+  };
   expect(whole.texts.ui.close).toBe(en.texts.ui.close);
 });
 

@@ -7,6 +7,7 @@ import {
   type JobTrouble,
 } from '@shared/contract/jobs';
 import { inTurn } from '../i18n/list';
+import { duration } from '../i18n/number';
 import { t, type TextKey } from '../i18n/text';
 import { withMarks } from '../values/key-text';
 import { formatBytes, formatMs, formatNumber } from '../words/format';
@@ -102,11 +103,12 @@ export function shareOf(progress: JobProgress | null): number | null {
 /** An estimated time: `8 s`, `3 min`, `1 h 20 min`. Rounded up, so that it never promises too much. */
 export function roughTime(ms: number): string {
   const seconds = Math.ceil(ms / 1000);
-  if (seconds < 60) return `${seconds} s`;
+  if (seconds < 60) return duration(seconds, 's');
   const minutes = Math.ceil(seconds / 60);
-  if (minutes < 60) return `${minutes} min`;
+  if (minutes < 60) return duration(minutes, 'min');
   const rest = minutes % 60;
-  return rest === 0 ? `${minutes / 60} h` : `${Math.floor(minutes / 60)} h ${rest} min`;
+  const hours = duration(Math.floor(minutes / 60), 'h');
+  return rest === 0 ? hours : `${hours} ${duration(rest, 'min')}`;
 }
 
 function amount(count: number, unit: JobProgress['unit']): string {

@@ -1,5 +1,5 @@
-import { locale } from '../i18n/language';
-import { grouped, inTenths, numberFormat } from '../i18n/number';
+import { spoken } from '../i18n/language';
+import { duration, grouped, inTenths, numberFormat } from '../i18n/number';
 
 /*
  * How figures look, the same in table, ring and status bar: separators as the window's language writes them, sizes in
@@ -50,13 +50,13 @@ export function formatShort(value: bigint): string {
 
 /** A duration with at most three figures: `0.4 ms`, `12 ms`, `1.34 s`, `2 min 5 s`, `3 h 20 min`. */
 export function formatMs(ms: number): string {
-  if (ms < 10) return `${figure(ms, 1)} ms`;
-  if (ms < 1000) return `${Math.round(ms)} ms`;
-  if (ms < 60_000) return `${figure(ms / 1000, ms < 10_000 ? 2 : 1)} s`;
+  if (ms < 10) return duration(figure(ms, 1), 'ms');
+  if (ms < 1000) return duration(Math.round(ms), 'ms');
+  if (ms < 60_000) return duration(figure(ms / 1000, ms < 10_000 ? 2 : 1), 's');
   const seconds = Math.round(ms / 1000);
-  if (seconds < 3600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+  if (seconds < 3600) return `${duration(Math.floor(seconds / 60), 'min')} ${duration(seconds % 60, 's')}`;
   const minutes = Math.round(seconds / 60);
-  return `${formatNumber(Math.floor(minutes / 60))} h ${minutes % 60} min`;
+  return `${duration(formatNumber(Math.floor(minutes / 60)), 'h')} ${duration(minutes % 60, 'min')}`;
 }
 
 /** The same of microseconds, which it tells as they are below a millisecond: a vote takes less. */
@@ -79,12 +79,12 @@ export function formatClock(iso: string, tenths = false): string {
 
 /** Local date without its year, `Dec 24`. */
 export function formatDay(date: Date): string {
-  return date.toLocaleDateString(locale, { month: 'short', day: 'numeric' });
+  return date.toLocaleDateString(spoken().locale, { month: 'short', day: 'numeric' });
 }
 
 /** Local date, `Dec 24, 2026`. */
 export function formatDate(iso: string): string {
-  return new Date(iso).toLocaleDateString(locale, { dateStyle: 'medium' });
+  return new Date(iso).toLocaleDateString(spoken().locale, { dateStyle: 'medium' });
 }
 
 /** Local date and time of day, `Dec 24, 2026 15:11:16`. */
@@ -107,11 +107,12 @@ export function formatClockMs(at: string | null): string {
 }
 
 /** Made on first use, because most commands sort nothing. */
-let collator: Intl.Collator | undefined;
+const collators: Record<string, Intl.Collator> = {};
 
 /** Compares two texts for sorting: figures in them by their value, upper and lower case alike. */
 export function compareTexts(one: string, other: string): number {
-  collator ??= new Intl.Collator(locale, { numeric: true, sensitivity: 'base' });
+  const { locale } = spoken();
+  const collator = (collators[locale] ??= new Intl.Collator(locale, { numeric: true, sensitivity: 'base' }));
   return collator.compare(one, other);
 }
 

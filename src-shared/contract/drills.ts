@@ -190,7 +190,9 @@ export const drills = {
   /** Ends the drill, and deletes its `throwawayCluster`. */
   close: procedure.output(v.void()),
   /** The report as the text of a file; null until the drill has ended. */
-  report: procedure.input(v.object({ format: v.picklist(reportFormats), language: v.optional(language) })).output(v.nullable(v.string())),
+  report: procedure
+    .input(v.object({ format: v.picklist(reportFormats), language: v.optional(language) }))
+    .output(v.nullable(v.string())),
 };
 
 /** The cluster that goes with a drill. One that the user has renamed or set to keep running stays. */

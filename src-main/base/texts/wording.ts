@@ -6,15 +6,13 @@ import type { Wording } from '@shared/story/sentences';
 const figure = (value: number) => Number(value.toPrecision(3));
 
 /** How a report writes stories; `gap` stands between sentences. Times are UTC, as in its head. */
-export function wordingIn(language: Language, story: Translation<typeof en>, gap: string): Wording & { readonly fullStop: string } {
+export function wordingIn(language: Language, story: Translation<typeof en>, gap: string): Wording {
   const plural = pluralIn(language);
   return {
     t: (key, named = {}, count = 0) => {
       const form = plural(String(key.split('.').reduce(partOf, { story })), count);
       return form.replace(/\{(\w+)\}/g, (_, name: string) => String(named[name]));
     },
-    // A full-width stop has the gap in it.
-    fullStop: gap === '' ? '。' : '.',
     inTurn: (sentences) => sentences.join(gap),
     formatClockMs: (iso) => iso.slice(11, 23),
     formatMicros: (micros) => (micros < 1e6 ? `${figure(micros / 1000)} ms` : `${figure(micros / 1e6)} s`),

@@ -38,6 +38,8 @@ export interface Seen {
   readonly changedTo: { readonly nodes: number; readonly etcd: string } | null;
 }
 
+const fullStops: Readonly<Record<Language, string>> = { en: '.', 'zh-CN': '。' };
+
 const STYLE = [
   'body{font:15px/1.5 system-ui;color:#1c1d26;background:#fff;max-width:1000px;margin:2rem auto;padding:1rem}',
   'table{border-collapse:collapse;width:100%;margin-block:2rem}',
@@ -50,8 +52,9 @@ export function reportText(
   written: DrillRun,
   report: DrillReport,
   { picture, stories, changedTo }: Seen,
-  { language, words, dictionary }: ReportLanguage,
+  said: ReportLanguage,
 ): string {
+  const { language, words, dictionary } = said;
   const run = format === 'json' ? written : translatedDrill(written, dictionary);
   const { title, nodes, startedAt, steps } = run;
   const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
@@ -65,7 +68,7 @@ export function reportText(
     words.about(about),
     ...changes,
   ]);
-  const tables = tablesOf(run, report, stories, words).filter((table) => table.length > 1);
+  const tables = tablesOf(run, report, stories, said).filter((table) => table.length > 1);
   if (format === 'md')
     return `${[`# ${inMarkdown(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
   const head = `<meta charset="utf-8"><title>${asHtml(title)}</title><style>${STYLE}</style>`;
@@ -73,7 +76,12 @@ export function reportText(
   return `<!doctype html><html lang="${language}">${head}${body}</html>\n`;
 }
 
-function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly Story[], words: Words): readonly Table[] {
+function tablesOf(
+  { steps }: DrillRun,
+  report: DrillReport,
+  stories: readonly Story[],
+  { language, words }: ReportLanguage,
+): readonly Table[] {
   const { wording } = words;
   const ms = (micros: number | null) => (micros === null ? '–' : `${Math.round(micros / 1000)} ms`);
   return [
@@ -96,7 +104,7 @@ function tablesOf({ steps }: DrillRun, report: DrillReport, stories: readonly St
       words.stepTitles,
       ...steps.map(({ title, notes }) => [
         title,
-        wording.inTurn(notes.map((note) => words.note(note) + wording.fullStop)),
+        wording.inTurn(notes.map((note) => words.note(note) + fullStops[language])),
       ]),
     ],
     [

@@ -29,7 +29,11 @@ export function timelineSvg(timeline: Timeline): (words: HostTexts['drill']) => 
   return (words) => drawn(frame, picture, words);
 }
 
-function drawn(frame: Period, { lanes, clients }: ReturnType<Timeline['picture']>, words: HostTexts['drill']): string {
+function drawn(
+  frame: Period,
+  { lanes, clients }: ReturnType<Timeline['picture']>,
+  said: HostTexts['drill'],
+): string {
   const xOf = (at: number) =>
     NAMES + Math.round(((at - frame.from) / (frame.to - frame.from)) * (WIDTH - NAMES));
   const box = ({ from, to }: Period, y: number, height: number, fill: string, title = '') =>
@@ -43,7 +47,7 @@ function drawn(frame: Period, { lanes, clients }: ReturnType<Timeline['picture']
   const bands = lanes.flatMap(({ node, spans }, row) => [
     label(node, 0, row),
     ...spans.map((span) => {
-      const text = words.span(span);
+      const text = said.span(span);
       const look = span.isCutOff ? 'cutOff' : span.phase;
       const hasRoom = xOf(span.to) - xOf(span.from) > textWidth(text) * LETTER + 5;
       const words = hasRoom
@@ -67,8 +71,8 @@ function drawn(frame: Period, { lanes, clients }: ReturnType<Timeline['picture']
   );
   const parts = [
     ...bands,
-    ...bars(words.writes, 'writesPerSecond', lanes.length, fills.writes),
-    ...bars(words.failures, 'failedPerSecond', lanes.length + 1, fills.down),
+    ...bars(said.writes, 'writesPerSecond', lanes.length, fills.writes),
+    ...bars(said.failures, 'failedPerSecond', lanes.length + 1, fills.down),
     ...axis,
   ];
   return element(

@@ -78,9 +78,13 @@ const assistant: Assistant = {
     (await read(text))?.problems.map((problem) => ({ ...problem, message: problemText(problem) })) ?? [],
 };
 
-const tabs = computed(() => ((['steps', 'yaml'] as const).map((value) => ({ value, label: t(`drills.tab.${value}`) }))));
+const tabs = computed(() =>
+  (['steps', 'yaml'] as const).map((value) => ({ value, label: t(`drills.tab.${value}`) })),
+);
 const tab = ref(draft.value || drill.path ? 'yaml' : 'steps');
-const sizes = computed(() => ([3, 4, 5, 6, 7, 8, 9].map((n) => ({ value: String(n), label: t('drills.nodes', { n }) }))));
+const sizes = computed(() =>
+  [3, 4, 5, 6, 7, 8, 9].map((n) => ({ value: String(n), label: t('drills.nodes', { n }) })),
+);
 const size = ref('3');
 /** It stays while the YAML has a mistake, so that typing does not reset the user's choice. */
 const scripted = computed<number | undefined>((last) => script.value?.nodes ?? last);

@@ -18,7 +18,9 @@ window.addEventListener('focus', reload);
 onScopeDispose(() => window.removeEventListener('focus', reload));
 /** An edit outlives its file, which another window may delete. */
 const all = computed((): ListedDrill[] => {
-  const listed = (state.value ?? []).map((each) => each.path === null ? { ...each, title: drills.dictionary[each.title] ?? each.title } : each);
+  const listed = (state.value ?? []).map((each) =>
+    each.path === null ? { ...each, title: drills.dictionary[each.title] ?? each.title } : each,
+  );
   const orphans = [...drills.drafts].filter(([id]) => state.value && listed.every((each) => each.id !== id));
   const unsaved = { path: null, group: 'own', seconds: null, last: null } as const;
   return [...listed, ...orphans.map(([id, { before }]) => ({ id, title: id, yaml: before, ...unsaved }))];

@@ -74,7 +74,10 @@ export const useDrills = defineStore('drills', () => {
     isClosing: computed(() => busy('close drill')),
     saveReport: (format: ReportFormat) =>
       act('save report', async () =>
-        download(`drill-report.${format}`, (await engine.drills.report({ format, language: spoken().language })) ?? ''),
+        download(
+          `drill-report.${format}`,
+          (await engine.drills.report({ format, language: spoken().language })) ?? '',
+        ),
       ),
   };
 });

@@ -16,7 +16,7 @@ import { useSites } from './state/sites';
 /** Opens a prefix that follows no known convention, or has no keys yet. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
 const sites = useSites();
-const options = computed(() => (patternNames.map((value) => ({ value, label: t(`patterns.name.${value}`) }))));
+const options = computed(() => patternNames.map((value) => ({ value, label: t(`patterns.name.${value}`) })));
 const pattern = ref('');
 watch(
   () => sites.known.chosen?.pattern ?? 'discovery',

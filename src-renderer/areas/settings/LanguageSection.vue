@@ -13,7 +13,8 @@ const options = computed(() => [
 ]);
 const language = computed({
   get: () => settings.state?.language ?? 'system',
-  set: (value: string) => void settings.update({ language: languages.find((each) => each === value) ?? 'system' }),
+  set: (value: string) =>
+    void settings.update({ language: languages.find((each) => each === value) ?? 'system' }),
 });
 </script>
 

@@ -35,7 +35,7 @@ const unread = computed(() => {
       <UiFailure v-if="refused" class="my-3" :error="refused" />
       <div>
         <AppearanceSection />
-<LanguageSection />
+        <LanguageSection />
         <EtcdSection />
         <RefreshSection />
         <DataSection />

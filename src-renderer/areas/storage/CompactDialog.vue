@@ -56,11 +56,13 @@ engine.storage.gains({ connection }, { signal: reading.signal }).then(
   () => undefined,
 );
 
-const choices = computed(() => ((['recent', 'none'] as const).map((value) => ({
-  value,
-  label: t(`storage.compact.${value}`),
-  hint: t(`storage.compact.${value}Hint`),
-}))));
+const choices = computed(() =>
+  (['recent', 'none'] as const).map((value) => ({
+    value,
+    label: t(`storage.compact.${value}`),
+    hint: t(`storage.compact.${value}Hint`),
+  })),
+);
 const kept = computed(() => {
   if (choice.value === 'none') return 0n;
   return isWhole(typed.value, 0) ? BigInt(typed.value) : null;

@@ -7,8 +7,14 @@ export const units = { ms: '毫秒', s: '秒', min: '分钟', h: '小时' };
 
 export const comma = '、';
 
-const files = import.meta.glob<object>(['./*.ts', './keys/*.ts', '!./index.ts'], { import: 'default', eager: true });
-const stories = import.meta.glob<object>('../../../src-shared/story/zh-CN.ts', { import: 'default', eager: true });
+const files = import.meta.glob<object>(['./*.ts', './keys/*.ts', '!./index.ts'], {
+  import: 'default',
+  eager: true,
+});
+const stories = import.meta.glob<object>('../../../src-shared/story/zh-CN.ts', {
+  import: 'default',
+  eager: true,
+});
 
 const groups = [
   ...Object.entries(files).map(([path, group]) => [path.replace(/^.*\/|\.ts$/g, ''), group] as const),

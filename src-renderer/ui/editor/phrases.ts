@@ -20,7 +20,8 @@ const names: Readonly<Record<string, TextKey>> = {
 
 const phrases: Record<string, string> = {};
 // CodeMirror reads a phrase when it says it, so an open editor follows a switch of the language.
-for (const [phrase, name] of Object.entries(names)) Object.defineProperty(phrases, phrase, { get: () => t(name), enumerable: true });
+for (const [phrase, name] of Object.entries(names))
+  Object.defineProperty(phrases, phrase, { get: () => t(name), enumerable: true });
 
 /** CodeMirror's phrases in the user's language, for `EditorState.phrases`. */
 export function useEditorPhrases(): Readonly<Record<string, string>> {

@@ -20,7 +20,14 @@ export function launchElectron(
   if ('problem' in runtime) throw new Error(runtime.problem);
   return electron.launch({
     executablePath: runtime.executable,
-    args: [...sandboxSwitches(), ...switches, '--lang=en-US', '--disable-gpu', resolve('test/support/app/held-app'), folder],
+    args: [
+      ...sandboxSwitches(),
+      ...switches,
+      '--lang=en-US',
+      '--disable-gpu',
+      resolve('test/support/app/held-app'),
+      folder,
+    ],
     ...(env && { env: { ...env } }),
     timeout: LAUNCH_LIMIT_MS,
   });
