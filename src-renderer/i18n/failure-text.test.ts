@@ -28,7 +28,7 @@ test('the data stands in the sentence', () => {
 test('a cluster that does not answer promises no repeat of a deletion or a save that has stopped', () => {
   const late: FailureValue = { code: 'DEADLINE_EXCEEDED', data: { endpoint: 'a', afterMs: 1000 } };
   const away: FailureValue = { code: 'NO_ENDPOINT', data: { endpoints: ['a', 'b'], because: [] } };
-  for (const failure of [late, away]) expect(failureText(failure).next).toContain('a failed action is not');
+  for (const failure of [late, away]) expect(failureText(failure).next).toContain('actions do not');
 });
 
 test('the sentence fits what is known', () => {
@@ -73,9 +73,9 @@ test('a refusal names what is permitted, five ranges at most', () => {
     const data = { user: 'ann', action: 'Range', key: '[/k, /l)', permitted };
     return failureText({ code: 'PERMISSION_DENIED', data }).next;
   };
-  expect(next(0)).toContain('grant nothing on it');
-  expect(next(2)).toContain('grant only /k0 (read only), /k1 (read only). Ask');
-  expect(next(8)).toContain('/k4 (read only), 3 more. Ask');
+  expect(next(0)).toContain('a role that covers these keys');
+  expect(next(2)).toContain('can only read /k0, read /k1. Ask');
+  expect(next(8)).toContain('read /k4, 3 more. Ask');
 });
 
 test('a member that keeps its status from the user is told as one that answers', () => {
@@ -184,7 +184,7 @@ test('of a compacted revision the oldest that is left is named when it is known'
 
 test.each(['', '0'])('a call that named no revision ("%s") is not told to choose another one', (revision) => {
   const compacted = failureText({ code: 'REVISION_COMPACTED', data: { revision, compacted: null } });
-  expect(compacted.what).toBe('The server says that it does not have the revision that this call needs.');
+  expect(compacted.what).toBe('The server does not have the revision that this call needs.');
   expect(compacted.next).toMatch(/^Try again/);
   expect(failureText({ code: 'REVISION_FUTURE', data: { revision } }).what).toBe(compacted.what);
 });

@@ -92,7 +92,7 @@ describe('the members of a cluster', () => {
     await fromMenu('n3', 'Remove from the cluster…');
     await dialog().getByText('n2 is not healthy, so the others would have no quorum without n3').waitFor();
     await dialog().getByRole('button', { name: 'Remove node and data' }).click();
-    await dialog().getByText('The cluster needs n3: without it, only 1 of the 2 voting members').waitFor();
+    await dialog().getByText('The cluster needs n3: a quorum takes 2').waitFor();
     await dialog().getByRole('button', { name: 'Cancel' }).click();
     await fromMenu('n2', 'Replace…');
     await dialog().getByRole('button', { name: 'Delete its data and replace it' }).click();

@@ -10,7 +10,7 @@ import { renamePathSync } from './rename';
 export interface StoredFileOptions<T extends object> {
   readonly path: string;
   readonly format: FileFormat<T>;
-  /** The name of the content in the log and in NOT_PERMITTED. */
+  /** The name of the content in the log, as a plural. */
   readonly what: string;
   readonly log: Log;
   readonly now?: () => Date;

@@ -223,7 +223,7 @@ describe('the deletion of a folder', () => {
     calls.removePrefix.mockRejectedValue({ code: 'PERMISSION_DENIED', data });
     await submit();
     expect(wrapper.get('[role="alert"]').text()).toContain(
-      'only /app/a… (read and write), from /app/d up to /app/f (read and write), /app/g… (read only).',
+      'only read and write /app/a…, read and write from /app/d up to /app/f, read /app/g….',
     );
     calls.countPrefix.mockResolvedValue({ count: 7, revision: '1300' });
     await button('Only the 2 permitted ranges')?.trigger('click');

@@ -35,7 +35,7 @@ export default {
     new: 'New user…',
     newTitle: 'New user',
     add: 'Add user',
-    colon: 'etcdctl takes a colon for the start of the password. Choose a name without one.',
+    colon: 'etcdctl reads a colon as the start of the password. Leave it out.',
     noPassword: 'No password',
     noPasswordHint: 'The user signs in with a client certificate that has this common name.',
     firstRole: 'Role (optional)',
@@ -113,8 +113,7 @@ export default {
     command: 'Change the user’s password…',
     title: 'Change the password of {user}',
     text: 'Clients that use the old password can no longer sign in.',
-    ownText:
-      'This connection goes on working. Other clients that use the old password can no longer sign in.',
+    ownText: 'This connection keeps working. Other clients need the new password.',
     label: 'Password',
     new: 'New password',
     again: 'Repeat the password',
@@ -137,7 +136,7 @@ export default {
     asRoot: 'This connection signs in as root, who gets the role root if it is missing.',
     stay: 'Stay signed in as {name}',
     tried:
-      'etcd checks a sign-in only while authentication is on. So Quorate adds a temporary user “quorate-…” with the role root, who turns it off again if yours fails, and then deletes that user.',
+      'A sign-in can be checked only while authentication is on. Quorate adds a temporary user “quorate-…” with the role root, to turn it off again if yours fails.',
     submit: 'Turn on',
   },
   disable: {

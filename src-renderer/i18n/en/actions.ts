@@ -27,7 +27,7 @@ export default {
     RangeStream: 'read keys',
     AuthEnable: 'enable authentication',
     AuthDisable: 'disable authentication',
-    AuthStatus: 'look up whether authentication is enabled',
+    AuthStatus: 'check whether authentication is on',
     UserAdd: 'add a user',
     UserGet: 'look up a user',
     UserList: 'list the users',
@@ -90,9 +90,9 @@ export default {
   },
   /** Keys on which a user's roles grant this. */
   permitted: {
-    read: '{keys} (read only)',
-    write: '{keys} (write only)',
-    readwrite: '{keys} (read and write)',
+    read: 'read {keys}',
+    write: 'write {keys}',
+    readwrite: 'read and write {keys}',
     more: '{n} more',
   },
   /** Several keys. */

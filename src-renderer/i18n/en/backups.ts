@@ -69,7 +69,7 @@ export default {
     title: 'Schedule backups of {name}',
     when: 'A schedule runs only while Quorate runs.',
     whenText:
-      'That is the desktop app, “quorate serve”, or the background process while a cluster from “quorate up” runs. An overdue backup is taken soon after the next start.',
+      'That is the desktop app, “quorate serve”, or a cluster from “quorate up”. An overdue backup follows the next start.',
     every: 'How often',
     off: 'Never',
     hours: 'Every hour | Every {n} hours',

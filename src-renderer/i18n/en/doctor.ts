@@ -39,7 +39,7 @@ export default {
     noTls: 'The connection uses no TLS.',
     noAuth: 'Authentication is off.',
     basicMetrics: 'etcd measures this only with --metrics=extensive.',
-    oldEtcd: 'etcd tells this from 3.6 on.',
+    oldEtcd: 'This needs etcd 3.6 or later.',
     notReported: 'etcd does not report this on its system.',
   },
 
@@ -83,7 +83,7 @@ export default {
 
   evidence: {
     failed: '{failure}',
-    untold: 'The members do not tell enough to judge this.',
+    untold: 'The members report too little to judge this.',
     noAnswer: '{member} does not answer.',
     notAsked: 'No endpoint of this connection leads to {member}.',
     hidesStatus: '{member} does not show its status to this user.',
@@ -91,9 +91,9 @@ export default {
     noMetrics: '{member}: {problem}',
     answering: '{n} of {total} answers. | {n} of {total} answer.',
     silent: '{member}: {failure}',
-    notRunning: '{member} does not run.',
+    notRunning: '{member} is not running.',
     paused: '{member} is paused.',
-    unlisted: '{member} is not a member of the cluster any more.',
+    unlisted: '{member} is no longer a member.',
     leads: '{member} leads in term {n}.',
     noLeader: 'The cluster has no leader, so it takes no writes.',
     leaderless: '{member} knows no leader.',
@@ -117,7 +117,7 @@ export default {
     behind:
       '{member} is {n} entry behind, and was behind a second earlier. | {member} is {n} entries behind, and was behind a second earlier.',
     unapplied: '{member} has {n} entry to apply. | {member} has {n} entries to apply.',
-    burst: '{member} has {n} entries to apply. That passes as a burst: a second earlier it kept up.',
+    burst: '{member} has {n} entries to apply. It kept up a second earlier, so this is a burst.',
     elections: '{member} saw {n} change of leader in {span}. | {member} saw {n} changes of leader in {span}.',
     peers: '{member} reaches {n} of {total} peers.',
     peersMissing: '{member} has no link to {names}.',
@@ -154,11 +154,11 @@ export default {
     overLimitSinceStart:
       '{member}: p99 is {time}, of {n} samples since it started. The limit is {otherTime}.',
     overAdvisedSinceStart:
-      '{member}: p99 is {time}, of {n} samples since it started. That is over the advised {otherTime}, but may be long past: there are too few recent samples to tell.',
+      '{member}: p99 is {time}, of {n} samples since it started. That is over the advised {otherTime}, but too few samples are recent.',
     fewFailedCalls:
-      '{member}: {n} of {total} calls failed in {span}. So few pass, since any restart or election fails some.',
+      '{member}: {n} of {total} calls failed in {span}. That is normal for a restart or an election.',
     catchingUp:
-      '{member} has {n} watcher that is behind. That passes, since none was at the reading before. | {member} has {n} watchers that are behind. That passes, since none was at the reading before.',
+      '{member} has {n} watcher that only just fell behind. | {member} has {n} watchers that only just fell behind.',
     failedCalls: '{member}: {n} of {total} calls failed in {span}.',
     failedProposals: '{member}: {n} proposal failed in {span}. | {member}: {n} proposals failed in {span}.',
     slowWatchers: '{member} has {n} watcher that is behind. | {member} has {n} watchers that are behind.',
@@ -178,7 +178,7 @@ export default {
     downgrade: 'A downgrade to {name} is under way.',
     supported: '{name} is supported.',
     ended: '{name} gets no more fixes. Support for 3.4 ended in May 2026.',
-    bypass: 'In {name}, a user can get past the range of their role.',
+    bypass: 'In {name}, a user can bypass their role’s key range.',
     onThisMachine: 'Not needed: the cluster is reached on this machine’s loopback only.',
     encrypted: 'Clients and peers use TLS across the network.',
     plain: 'Clients use no TLS at {names}.',
@@ -194,12 +194,11 @@ export default {
   },
 
   remedy: {
-    reachable: 'Start the members that are down, and check the way to those that do not answer.',
+    reachable: 'Start the members that are down, and check the network to the rest.',
     leader: 'Bring back a majority of the voters, and the links between them.',
-    agreement:
-      'Keep only the endpoints of one cluster. If the members list each other differently, add the odd one anew.',
+    agreement: 'Keep only one cluster’s endpoints. If one member’s list differs, remove it and add it again.',
     tolerance: 'Bring back the members that are down, or add members until there are three or five.',
-    'even-count': 'Add or remove a member, so that an odd number votes.',
+    'even-count': 'Add or remove a member to get an odd number of voters.',
     learners: 'Promote a learner once it has caught up, or remove it.',
     unstarted: 'Start the member, or remove it. A voter that never started still counts towards the quorum.',
     lag: 'Check the member’s disk, and its link to the leader.',
@@ -209,8 +208,7 @@ export default {
     peers: 'Check that the members run, and that each reaches the peer URLs of the others.',
     alarms:
       'For NOSPACE, compact, defragment and then disarm. For CORRUPT, replace the member whose hash differs.',
-    hashes:
-      'Back up a member of the majority. Then remove the member that differs, and add it anew with empty data.',
+    hashes: 'Back up a member of the majority. Then replace the member that differs.',
     reads: 'Check the member’s link to the leader, and its disk.',
     quota: 'Compact and then defragment, delete keys, or raise --quota-backend-bytes.',
     'free-space': 'Defragment the members, one at a time.',

@@ -2,12 +2,11 @@
 export default {
   NOT_ETCD: {
     what: '{endpoint} is not etcd: {found}.',
-    next: 'Check the address and port: etcd serves clients on 2379 by default, not on its peer port.',
+    next: 'Check the address and port. etcd’s client port is 2379 by default.',
     onlyHttp: '{endpoint} speaks only HTTP, not gRPC. It answers as {found}.',
-    nextOnlyHttp:
-      'Use etcd’s port for gRPC clients, 2379 by default, not one for peers, metrics or HTTP. A proxy must pass gRPC on.',
+    nextOnlyHttp: 'Use etcd’s client port, 2379 by default. A proxy must forward gRPC.',
     http: 'A proxy or web server answers at {endpoint}: {found}.',
-    nextHttp: 'Check the address. A proxy must pass gRPC on to etcd without asking for its own sign-in.',
+    nextHttp: 'Check the address. A proxy must forward gRPC without its own sign-in.',
   },
   TLS_MISMATCH: {
     what: '{endpoint} does not speak TLS.',
@@ -16,7 +15,7 @@ export default {
     nextTls: 'Write the address with https:// instead of http://.',
   },
   TLS_TOO_OLD: {
-    what: '{endpoint} uses a version of TLS that is older than 1.2.',
+    what: '{endpoint} uses a TLS version older than 1.2.',
     next: 'Turn on TLS 1.2 or 1.3 on the server, or on the proxy in front of it.',
   },
   CERTIFICATE_OTHER_NAME: {
@@ -28,7 +27,7 @@ export default {
   CERTIFICATE_EXPIRED: {
     what: 'The certificate of {endpoint} has expired.',
     notYet: 'The certificate of {endpoint} is not valid yet.',
-    next: 'Renew it on the server. If it is valid, check this machine’s clock. Only connections that are already open keep working.',
+    next: 'Renew it on the server, or check this machine’s clock. Only open connections keep working.',
   },
   CERTIFICATE_UNTRUSTED: {
     what: 'The certificate of {endpoint} is not signed by a CA that this connection trusts: {detail}.',
@@ -56,7 +55,7 @@ export default {
   },
   CLIENT_CERTIFICATE_REFUSED: {
     what: '{endpoint} refused the client certificate: {detail}.',
-    next: 'Choose one that the cluster’s CA signed for client use and that is valid now.',
+    next: 'Choose a valid client certificate from the cluster’s CA.',
   },
   AUTH_FAILED: {
     what: 'The name or the password of user “{user}” is wrong.',
@@ -64,14 +63,14 @@ export default {
   },
   TOKEN_REFUSED: {
     what: '{endpoint} refused the token that user “{user}” got at sign-in.',
-    next: 'Try again. If it keeps happening, check that all members have the same --auth-token keys and the right time, and that a token lasts longer than an upload takes.',
+    next: 'Try again. If it keeps failing, check the members’ clocks, and that --auth-token has the same keys on all and a long enough TTL.',
   },
   PASSWORD_MISSING: {
     what: 'Quorate has no password for the user “{user}”.',
     next: 'Choose “Sign in…” under Cluster.',
   },
   SECRET_WITHHELD: {
-    what: 'The saved password was not saved for {hosts}.',
+    what: 'The saved password is not for {hosts}.',
     next: 'Type it again if you trust these servers.',
   },
   PRESET_FAILED: {
@@ -83,8 +82,8 @@ export default {
     next: 'Enter them in the settings of a connection to this cluster.',
   },
   CERTIFICATE_USER_UNKNOWN: {
-    what: '{endpoint}: the certificate signs you in as “{user}”, who is no user here.',
-    next: 'Enter a user and a password in the connection’s settings, choose another certificate, or ask for a user “{user}”.',
+    what: '{endpoint} has no user “{user}”, which the certificate names.',
+    next: 'Sign in with a password, choose another certificate, or ask for a user “{user}”.',
   },
   PERMISSION_DENIED: {
     what: 'User “{user}” is not allowed to {action}.',
@@ -93,9 +92,7 @@ export default {
       'It answers but does not show this user its status: from 3.5.28 on, etcd 3.5 shows it only to the role “root”.',
     nextStatus: 'Keys, watches and leases work as far as the user’s roles allow.',
     next: 'Ask for a role that allows it, or connect as another user.',
-    nextNone:
-      'The user’s roles grant nothing on it. Ask for a role that allows it, or connect as another user.',
-    nextParts:
-      'Of this, the user’s roles grant only {permitted}. Ask for a role that allows the rest, or connect as another user.',
+    nextNone: 'Ask for a role that covers these keys, or connect as another user.',
+    nextParts: 'Here this user can only {permitted}. Ask for another role, or connect as another user.',
   },
 };

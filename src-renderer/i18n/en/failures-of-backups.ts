@@ -6,7 +6,7 @@ export default {
   },
   BACKUP_DAMAGED: {
     what: 'The snapshot from {endpoint} is incomplete, or does not match its SHA-256.',
-    next: 'Back up again. If it happens again, check that member’s disk and any proxy in between.',
+    next: 'Back up again. If that fails, check the member’s disk and any proxy.',
   },
   BACKUP_NEEDS_ROOM: {
     what: 'The backup needs {neededMiB} MiB in {folder}, but only {freeMiB} MiB are free.',

@@ -17,7 +17,7 @@ export default {
     next: 'Delete your own keys instead, or revoke it on a connection without a namespace.',
   },
   RANGE_BUSY: {
-    what: 'Nothing was written, because other keys between these kept changing.',
+    what: 'Nothing was written, because other keys in this range kept changing.',
     next: 'Try again, or change fewer keys at a time.',
   },
   CANNOT_UNDO: {
@@ -26,7 +26,7 @@ export default {
   },
   CHANGE_GONE: {
     what: 'This change is no longer kept.',
-    next: 'Start it again. To get earlier values back, use the history of the keys.',
+    next: 'Start it again, or restore earlier values from the keys’ history.',
   },
   CHANGE_RUNNING: {
     what: 'This change is still being written.',

@@ -6,8 +6,7 @@ export default {
   },
   IMPORT_REFUSED: {
     'no-json': 'These files have no line of etcd’s log.',
-    'next-no-json':
-      'Use what etcd 3.3 or later writes: as it is, or from journalctl, docker compose or kubectl.',
+    'next-no-json': 'Use logs of etcd 3.3 or later: raw, or from journalctl, docker compose or kubectl.',
     cut: 'The lines of these logs are cut off, so they say nothing about Raft.',
     'next-cut': 'Export them again without a pager, for example with journalctl --no-pager.',
     gzip: 'One of these gzip files is damaged or cut short.',
@@ -29,8 +28,7 @@ export default {
     import: 'The schema imports files that are missing: {file}.',
     'next-import': 'Add them, too. Build a descriptor set with --include_imports.',
     invalid: 'The schema is not valid: {detail}.',
-    'next-invalid':
-      'Check that protoc or buf compiles these files, and add the descriptor set that it writes.',
+    'next-invalid': 'Compile the files with protoc or buf, and add the descriptor set.',
     'no-set': '{file} is neither a .proto file nor a descriptor set.',
     'next-no-set': 'Clear the files and choose others.',
     empty: 'These files define no message with fields.',
@@ -53,8 +51,8 @@ export default {
     next: 'Unpack the file if it is compressed, or choose another one. Nothing was changed.',
   },
   SNAPSHOT_OF_OTHER_VERSION: {
-    what: '{path} is a snapshot of etcd {written}, and this cluster has etcd {version}. Quorate restores a snapshot only into its own minor version or the next one, as with an update.',
-    next: 'Create a cluster with etcd {written} and restore the snapshot there. “Upgrade etcd…” can then update that cluster, one minor version at a time.',
+    what: '{path} is a snapshot of etcd {written}, and this cluster has etcd {version}. It fits only the same minor version or the next.',
+    next: 'Restore it to a new cluster with etcd {written}, then upgrade that one minor version at a time.',
   },
   SNAPSHOT_NEEDS_ROOM: {
     what: 'Restoring {path} needs {neededMiB} MiB in {folder}, but only {freeMiB} MiB are free. Nothing was changed.',
@@ -66,7 +64,7 @@ export default {
   },
   SNAPSHOT_IN_USE: {
     what: 'etcd still writes to {path} (process {pid}).',
-    next: 'Stop that node first, or save a snapshot of it with “etcdctl snapshot save” and choose that.',
+    next: 'Stop that node first, or use a snapshot from “etcdctl snapshot save”.',
   },
   DISK_FULL: {
     what: 'The disk is full: nothing more can be written to {path}.',
@@ -78,7 +76,7 @@ export default {
   },
   DISK_READ_ONLY: {
     what: 'Nothing can be written to {path}: its disk is read-only.',
-    next: 'Make the disk writable, then try again. If it was writable before, check it for errors: the system protects a damaged disk this way.',
+    next: 'Make the disk writable, then try again. If it was writable before, check it for errors.',
   },
   NOT_PERMITTED: {
     open: 'The system refused to open {path}.',
@@ -91,12 +89,12 @@ export default {
     next: 'Check who owns the file or folder and its permissions.',
   },
   PATH_TAKEN: {
-    what: 'Something else is at {path}: a folder, pipe or device where a file must be, a file where a folder must be, or a link that leads in a circle.',
+    what: '{path} is the wrong kind of file or folder, or a link that loops.',
     next: 'Move it away, then try again.',
   },
   TOO_MANY_FILES: {
-    what: 'The system lets Quorate open no more files, so {path} cannot be used.',
-    next: 'Close terminals, watches and programs that you do not need, or raise the limit (“ulimit -n”) and start Quorate again.',
+    what: 'Quorate cannot open {path}: too many files are open.',
+    next: 'Close some terminals, watches or programs, or raise “ulimit -n” and restart Quorate.',
   },
   FILE_DELETED: {
     what: '{path} was deleted, replaced or truncated while Quorate was writing to it.',
@@ -128,11 +126,11 @@ export default {
   },
   DATA_FOLDER_GONE: {
     what: 'Quorate’s data folder was removed, renamed or replaced: {path}. Nothing is saved any more.',
-    next: 'Put it back in its place, or close Quorate and start it again with what is there now.',
+    next: 'Put it back, or restart Quorate.',
   },
   CLUSTER_FOLDER_GONE: {
     what: 'The cluster’s folder was removed or renamed: {path}.',
-    next: 'Put it back and try again. If it is lost, delete the cluster; you can restore a snapshot into a new one.',
+    next: 'Put it back and try again. If it is lost, delete the cluster and restore a snapshot to a new one.',
   },
   DATA_FOLDER_NOT_YOURS: {
     what: '{path} belongs to another user.',
@@ -148,6 +146,6 @@ export default {
   },
   FILE_SET_ASIDE: {
     what: '{path} is damaged ({detail}). It was kept as {aside}.',
-    next: 'To get its content back, repair that file and rename it to its old name while Quorate is closed.',
+    next: 'To get its content back, close Quorate, repair that file and give it its old name.',
   },
 };

@@ -21,7 +21,7 @@ export default {
     next: 'Connect to the members directly. etcd’s gRPC proxy renews no leases while authentication is on.',
   },
   LEASE_RENEWED_TOO_LATE: {
-    what: 'The renewal came too late: none got through for {seconds} s, and the lease lasted {ttl} s. etcd deletes the keys of a lease that runs out.',
+    what: 'No renewal got through for {seconds} s, so the {ttl} s lease expired with its keys.',
     next: 'Grant a new lease and write its keys again.',
   },
   LEASE_SEARCH_TOO_WIDE: {

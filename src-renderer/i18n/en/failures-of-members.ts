@@ -34,11 +34,11 @@ export default {
   },
   SCAN_COMPACTED: {
     what: 'The cluster compacted the revision that Quorate was reading.',
-    next: 'Try again to read the current revision. If that takes too long as well, choose a longer prefix.',
+    next: 'Try again. If it happens again, choose a longer prefix.',
   },
   HISTORY_UNSTEADY: {
-    what: 'The keys cannot be listed, because the cluster’s history keeps changing while they are read.',
-    next: 'Check whether one address leads to several clusters, for example through a load balancer. Quorate keeps trying.',
+    what: 'The keys cannot be listed, because the cluster’s history keeps changing.',
+    next: 'Check whether a load balancer leads to several clusters. Quorate keeps trying.',
   },
   TOO_MANY_BOOKMARKS: {
     what: 'A connection can have {limit} bookmarks and saved searches.',
@@ -59,11 +59,11 @@ export default {
   },
   DISK_FAULT_IMPOSSIBLE: {
     what: 'A failing disk cannot be simulated on this machine.',
-    next: 'This needs Linux and the prlimit command from the util-linux package. “Delete data” shows what a lost disk does.',
+    next: 'It needs Linux and prlimit from util-linux. “Delete data” simulates a lost disk.',
   },
   NODE_NOT_ENDED: {
-    what: 'Node {node} did not exit: process {pid} is still there, although it was killed.',
-    next: 'It may be waiting for a disk that hangs. Try again when the disk responds; its data was not touched.',
+    what: 'Node {node} was killed, but process {pid} is still there.',
+    next: 'Its disk may hang. Try again when the disk responds. Its data is unchanged.',
   },
   NODE_DATA_IN_USE: {
     what: 'The data of node {node} is in use by another program (process {pid}): {path}.',
@@ -71,27 +71,27 @@ export default {
   },
   CLUSTER_COPY_RUNS: {
     what: 'A copy of this cluster is running from another folder (process {pid}).',
-    next: 'Stop that copy first. Both have the same IDs, so their nodes would join each other and damage the data.',
+    next: 'Stop that copy first. Both have the same IDs, so they would damage each other’s data.',
   },
   NODE_DATA_OF_OTHER: {
-    what: 'Node {node} has the data of {other} in its folder: {path}. Quorate does not start it: two nodes that are the same member would damage the cluster.',
-    next: 'Put each node’s own data back, then start it again. If the data of {node} is lost, move this folder away and start the node: Quorate then says how to replace it.',
+    what: 'Node {node} has the data of {other} in its folder: {path}. Starting it would damage the cluster.',
+    next: 'Put each node’s own data back. If the data of {node} is lost, move this folder away and start the node to see how to replace it.',
   },
   NODE_DATA_OF_OTHER_CLUSTER: {
-    what: 'The data of node {node} belongs to another cluster: {path}. Quorate does not start the node on it, because it would act as a member of that cluster.',
-    next: 'Put the node’s own data back, then start it again. If you no longer have it, choose “Replace…” in its menu.',
+    what: 'The data of node {node} belongs to another cluster: {path}.',
+    next: 'Put the node’s own data back and start it, or choose “Replace…” in its menu.',
   },
   NODE_DATA_MIXED: {
-    what: '{node} and {other} have data from different clusters, for example from before and after a restore. They cannot work together, and either may have the newer keys.',
-    next: 'Stop the cluster, and choose “Recover from one node…” with the node whose keys you want. That keeps the old data of every node.',
+    what: '{node} and {other} have data from different clusters, perhaps from before and after a restore. Either may have the newer keys.',
+    next: 'Stop the cluster, and choose “Recover from one node…” with the node whose keys you want. All old data is kept.',
   },
   NODE_DATA_GONE: {
-    what: 'The data of node {node} is gone: {path} is missing or empty. Quorate does not start a node without its data, because it could fail or begin an empty cluster.',
-    next: 'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Restore a snapshot…” in the cluster’s menu, which also offers any database that is left on disk. If you have neither, the keys are lost: delete the cluster, or duplicate it to get the same settings without data.',
+    what: 'The data of node {node} is gone: {path} is missing or empty.',
+    next: 'Put the data back (is its disk mounted?), or choose “Restore a snapshot…” in the cluster’s menu. Without a snapshot or a leftover database, the keys are lost: delete or duplicate the cluster.',
     nextFew:
-      'Put the data back (is its disk mounted?), then start the node again. Without it, too few members have data for a quorum. If it is lost for good, choose “Recover from one node…” in the cluster’s menu.',
+      'Too few members have data for a quorum. Put the data back (is its disk mounted?), or choose “Recover from one node…” in the cluster’s menu.',
     nextQuorum:
-      'Put the data back (is its disk mounted?), then start the node again. If it is lost for good, choose “Replace…” in the node’s menu: it joins the others again and gets their data.',
+      'Put the data back (is its disk mounted?), or choose “Replace…” in the node’s menu to copy it from the others.',
   },
   RESTARTS_HALTED: {
     what: '{node} is not up after its restart, so the remaining nodes were not restarted.',
@@ -107,11 +107,11 @@ export default {
   },
   REMOVAL_UNCONFIRMED: {
     what: 'The cluster did not confirm that it removed {node}. It may still do so. No data was deleted.',
-    next: 'When the cluster has a leader, try again. If {node} shows as removed and you want it back, choose “Replace…” in its menu.',
+    next: 'Try again when the cluster has a leader. To bring a removed {node} back, choose “Replace…” in its menu.',
   },
   NODE_STILL_MOVING: {
-    what: 'The members do not know the new ports of {node} yet. If another node moved now, they might never find each other again.',
-    next: 'Start the cluster, wait until {node} is up, and try again. If it is a learner and is up already, choose “Replace…” in its menu. If most nodes cannot start, end the programs that have their ports, or choose “Recover from one node…” and pick the node with the latest data.',
+    what: 'The members do not know the new ports of {node} yet. Moving another node now could split them for good.',
+    next: 'Start the cluster, and try again when {node} is up. If it is a learner and already up, choose “Replace…”. If most nodes cannot start, free their ports or choose “Recover from one node…”.',
   },
   PEER_PORT_USED_BEFORE: {
     what: 'Port {port} was the peer port of {node}. If another member took it, etcd 3.6 could fail to start later.',
@@ -127,7 +127,7 @@ export default {
   },
   RECOVERY_UNDONE: {
     what: '{node} did not come up with this data. All nodes are stopped, and each has its old data back.',
-    next: 'The log of {node} says why. Try the data of another node or another snapshot, or start the cluster as it was. If a write-ahead log is damaged, “Restore a snapshot…” can use that node’s database without it.',
+    next: 'See the log of {node}. Try another node or snapshot, or start the cluster as it was. If a write-ahead log is damaged, “Restore a snapshot…” can use that node’s database alone.',
   },
   RECOVERED_ALONE: {
     what: '{node} now runs the new cluster, but the other nodes cannot join it while authentication is on.',
@@ -135,7 +135,7 @@ export default {
   },
   RECOVERED_IN_PART: {
     what: '{node} has the data of the new cluster, but not all nodes could join it.',
-    next: 'Press “Start stopped nodes” in the Cluster area. If a node still cannot join, Quorate says why.',
+    next: 'Press “Start stopped nodes” in the Cluster area.',
   },
   NODE_NO_DATA_YET: {
     what: '{node} has not joined the cluster yet, so it has no data.',
@@ -147,7 +147,7 @@ export default {
   },
   REPLACED_IN_PART: {
     what: '{node} was removed and its data was deleted, but it could not join again. {because}',
-    next: 'The other nodes still have all keys. Start {node} to try again. If it still cannot join, Quorate says what to do.',
+    next: 'The other nodes still have all keys. Start {node} to try again.',
   },
   ONLY_VOTER: {
     what: '{node} is the only node with a vote, so it cannot leave the cluster.',
@@ -158,16 +158,15 @@ export default {
     next: 'Save a snapshot while the cluster still runs. Then restore it, or choose “Recover from one node…” in the cluster’s menu.',
   },
   QUORUM_NEEDS_NODE: {
-    what: 'The cluster needs {node}: without it, only {left} of the {needed} voting members needed for a quorum would be healthy.',
-    next: 'First start or resume the nodes that are down, and heal the links. While the cluster has a leader, you can remove one of those nodes instead. If most are lost for good, stop the cluster and choose “Recover from one node…”.',
+    what: 'The cluster needs {node}: a quorum takes {needed} healthy voters, and only {left} would be left.',
+    next: 'First start, resume or remove the nodes that are down, and heal the links. If most are lost for good, stop the cluster and choose “Recover from one node…”.',
   },
   NODE_PORT_TAKEN: {
     what: 'Port {port} of node {node} is in use by another program.',
     byProcess: 'Port {port} of node {node} is in use by another program (process {pid}).',
     byCluster: 'Port {port} of node {node} also belongs to the cluster “{by}”.',
     next: 'End that program, or use “Change ports…” on the node. Then start it again.',
-    nextCluster:
-      'Stop that cluster, then start the node again. To run both at once, use “Change ports…” on each node of the cluster that is running.',
+    nextCluster: 'Stop that cluster first. To run both, use “Change ports…” on each of its nodes.',
   },
   MEMBERS_NOT_CONNECTED: {
     what: 'etcd changes its members only while they have been connected to each other for 5 seconds.',
@@ -175,23 +174,23 @@ export default {
   },
   MEMBER_ELSEWHERE_AWAY: {
     what: 'etcd refuses to change its members while too few are connected. The member {member} at {url} is not, and Quorate does not run it.',
-    next: 'Start it where it runs. If it was added by mistake, open a terminal and type: etcdctl member remove {member}. Then try again.',
+    next: 'Start it where it runs, or remove it with “etcdctl member remove {member}”. Then try again.',
   },
   DOWNGRADE_ENABLED: {
-    what: 'The cluster is being downgraded to etcd {target}, so no node with its present etcd can join.',
+    what: 'The cluster is being downgraded to etcd {target}, so no newer node can join.',
     next: 'Finish the downgrade with “Upgrade etcd…”, or run “etcdctl downgrade cancel” in its terminal. Then try again.',
   },
   TOO_MANY_LEARNERS: {
-    what: 'The cluster has as many learners as etcd allows: one, unless --max-learners says otherwise.',
-    next: 'Promote the learner or remove it, then try again. If it is not one of the nodes, find its ID with “etcdctl member list” and run “etcdctl member remove ID”.',
+    what: 'The cluster has no room for another learner (--max-learners, 1 by default).',
+    next: 'Promote or remove the learner. If it is not one of the nodes, use “etcdctl member list” and “etcdctl member remove ID”.',
   },
   VOTER_JOINS_FIRST: {
     what: 'If {node} joined now, {voter} could not: every node joins as a learner, and etcd has room for only one more.',
     next: 'Start {voter} first, or remove it from the cluster. Then start {node}.',
   },
   LEARNER_LIMIT_TOO_LOW: {
-    what: 'This cluster needs a learner limit of at least {learners}. etcd also counts earlier learners that are still in its Raft log, and each node that joins.',
-    next: 'Keep or add the extra flag --max-learners={learners} under “Edit settings…”, while the cluster is stopped.',
+    what: 'This cluster needs a learner limit of at least {learners}, counting joining nodes and earlier learners in its Raft log.',
+    next: 'Stop the cluster, and set the extra flag --max-learners={learners} under “Edit settings…”.',
   },
   LEARNER_BEHIND: {
     what: 'The learner has not caught up with the leader yet.',
@@ -210,7 +209,7 @@ export default {
     next: 'Choose “Add their endpoints…” under Cluster, then try again.',
   },
   QUORUM_NEEDS_MEMBER: {
-    what: 'The cluster needs {member}: without it, only {left} of the {needed} voting members needed for a quorum would be up.',
+    what: 'The cluster needs {member}: a quorum takes {needed} voters, and only {left} would be up.',
     next: 'First repair or remove the members that are down, or promote a learner.',
   },
   PEER_URL_TAKEN: {
@@ -222,8 +221,8 @@ export default {
     next: 'Promote it first, or remove it and add it again with the new URL.',
   },
   LEARNER: {
-    what: '{endpoint} is a learner: it receives the log, but answers hardly any calls until it is promoted.',
-    next: 'If the voting members are down, start them. If the connection has none of their endpoints, add one.',
+    what: '{endpoint} is a learner, and answers few calls until it is promoted.',
+    next: 'Start the voting members, or add one of their endpoints to the connection.',
   },
   NODE_UNPROTECTED: {
     what: 'An earlier Quorate started {node}, so the links of its cluster cannot be disturbed.',
@@ -231,32 +230,32 @@ export default {
   },
   RELAY_FAILED: {
     what: '{node} was not started, because the process that holds its ports did not start ({detail}).',
-    next: 'Check that you can write to the cluster’s folder and that the machine has free memory. Then start the node again.',
+    next: 'Check that the cluster’s folder is writable and memory is free, then try again.',
   },
   COPY_OTHER_VERSION: {
     what: 'The copy of {node} was written by etcd {written}; etcd {version} cannot start with it.',
     next: 'Nothing was changed. Make a new copy to go back to later.',
   },
   ETCD_UPDATE_TOO_EARLY: {
-    what: 'At least one node has not saved any write yet. A bug in etcd would then make the cluster lose members after the update.',
+    what: 'At least one node has not saved any write yet. An etcd bug would drop members after the upgrade.',
     next: 'Run all nodes together with etcd {written}, write any key, and stop the cluster. Then change to {version}.',
   },
   ETCD_NO_DOWNGRADE: {
     what: 'etcd has no downgrade from {from} to {to}.',
-    next: 'It goes down one minor version at a time, and only as far as 3.5. To go further, export the keys and import them into a new cluster.',
+    next: 'Go down one minor version at a time, as far as 3.5. Or export the keys to a new cluster.',
   },
   ETCD_CHANGE_UNFINISHED: {
     what: 'The change of {name} from etcd {from} to {to} has not finished.',
     next: 'Finish it or go back first. If neither works, stop the cluster and choose one etcd for all nodes with “Upgrade etcd…”.',
   },
   ETCD_CHANGE_NEEDS_NODE: {
-    what: '{node} does not serve, or is still joining. The cluster could lose its quorum if another node restarted.',
+    what: '{node} is down or still joining, so restarting another node could lose the quorum.',
     next: 'Start, resume or replace {node}. Or stop the cluster, and change the etcd of all nodes at once.',
   },
   ETCD_CHANGE_HALTED: {
     what: '{node} did not come up with etcd {version}, so no further node was changed.',
-    next: 'It does not serve with etcd {before} either. Its log says why.',
-    nextBack: 'It serves with etcd {before} again. Its log says what went wrong.',
+    next: 'It does not run with etcd {before} either. Its log says why.',
+    nextBack: 'It runs etcd {before} again. Its log says what went wrong.',
   },
   ETCD_CHANGE_NOT_BACKED_UP: {
     what: 'The backup was cancelled, so no node was changed.',

@@ -13,7 +13,7 @@ export default {
     next: 'Ask its administrator to allow forwarding to this address and port.',
   },
   ROUTE_HANDSHAKE_FAILED: {
-    what: 'Quorate and {hop} do not understand each other: {detail}.',
+    what: 'The handshake with {hop} failed: {detail}.',
     next: 'Check the port and the kind of route. For an SSH host, try the system’s ssh.',
   },
   ROUTE_PASSWORD_MISSING: {
@@ -34,7 +34,7 @@ export default {
   },
   ROUTE_PROGRAM_FAILED: {
     what: '{program} failed: {detail}.',
-    next: 'Make sure that this works in a terminal without asking anything: {command}',
+    next: 'Check that this runs in a terminal without a prompt: {command}',
   },
   PROXY_SIGN_IN_REQUIRED: {
     what: 'The proxy {hop} requires a user and a password.',
@@ -77,7 +77,7 @@ export default {
     next: 'Enter it in the connection’s settings, or add the key to your SSH agent.',
   },
   SSH_CONFIG_UNSUPPORTED: {
-    what: 'Quorate does not follow the {option} that your SSH configuration has for {host}.',
+    what: 'Quorate does not support {option} in your SSH configuration for {host}.',
     next: 'Connect through the system’s ssh.',
   },
 };

@@ -8,10 +8,10 @@ export default {
   },
   OWN_ROOT_ROLE: {
     what: 'This connection signs in as {name}, who would lose the role root.',
-    next: 'Refresh the users and try again, if that is what you want.',
+    next: 'To go ahead, refresh the users and try again.',
   },
   USER_WITHOUT_PASSWORD: {
-    what: 'etcd does not accept the new password, because {name} was made as a user without one.',
+    what: '{name} was created without a password, so etcd accepts none.',
     next: 'Delete the user, and add it again with a password.',
   },
   ACCESS_LEFT_OVER: {

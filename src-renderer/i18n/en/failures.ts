@@ -34,7 +34,7 @@ export default {
     watch: 'This watch no longer exists.',
     recording: 'This recording no longer exists.',
     job: 'This job no longer exists.',
-    next: 'It may have been deleted in another window. This view updates automatically.',
+    next: 'It may have been deleted in another window.',
   },
   NAME_TAKEN: {
     what: 'The name “{name}” is already taken.',
@@ -57,7 +57,7 @@ export default {
     nextFile: 'Type the path of the file instead.',
   },
   ELECTION_TIMEOUT_TOO_SHORT: {
-    what: 'An election timeout of {electionMs} ms is too short for a heartbeat of {heartbeatMs} ms: etcd requires at least five heartbeats.',
+    what: 'An election timeout of {electionMs} ms is too short: etcd requires at least five heartbeats of {heartbeatMs} ms.',
     next: 'Make it {minimumMs} ms or more, or shorten the heartbeat.',
   },
   FLAG_REFUSED: {
@@ -84,7 +84,7 @@ export default {
   },
   ETCD_REPLACED: {
     what: 'The etcd at {path} is now {version}, not {chosen}. Another version can change the data for good.',
-    next: 'While the cluster is stopped, choose “Upgrade etcd…” in its menu. Confirm this version there, or pick another one.',
+    next: 'Stop the cluster, and choose “Upgrade etcd…” in its menu to confirm this version or pick another.',
   },
   ETCD_GONE: {
     what: 'etcd {version} is no longer at {path}.',
@@ -94,11 +94,11 @@ export default {
     what: 'The data of this cluster was written by etcd {written}; etcd {version} cannot read it.',
     next: 'Choose {written}, a later patch of it, or a newer version.',
     nextDown:
-      'Choose {written} or a later patch of it. To step back for good, start the cluster with that, and then choose {version} while it runs.',
+      'Choose {written} or a later patch. To downgrade, start the cluster with that, then choose {version} while it runs.',
   },
   ETCD_STEPWISE: {
-    what: 'The data of this cluster was written by etcd {written}; etcd {version} cannot take it over in one step.',
-    next: 'etcd updates one minor version at a time. First run the cluster with {first} (or a later patch), each time until all nodes are up. Update or remove members that you added with etcdctl. If you enabled a downgrade, run “etcdctl downgrade cancel” in its terminal. Then change to {version}.',
+    what: 'This cluster’s data is from etcd {written}, and cannot go to {version} in one step.',
+    next: 'First run the cluster with {first}, each time until all nodes are up. Upgrade or remove members added with etcdctl, and end any downgrade with “etcdctl downgrade cancel”. Then change to {version}.',
   },
   CLUSTER_RUNNING: {
     what: 'The cluster “{name}” is running.',
@@ -106,11 +106,11 @@ export default {
   },
   ETCD_UNUSABLE: {
     what: 'The etcd at {path} cannot be used: {reason}.',
-    next: 'Check the file, or choose another etcd: in Settings for new clusters, in the cluster’s menu for an existing one.',
+    next: 'Check the file, or choose another etcd in Settings or in the cluster’s menu.',
   },
   ETCD_TOO_OLD: {
     what: 'etcd {version} is too old: Quorate works with {minimum} and later.',
-    next: 'Download a newer version under Settings > etcd. For an existing cluster, choose it in the cluster’s menu: “Upgrade etcd…”.',
+    next: 'Download a newer version under Settings > etcd. For an existing cluster, choose “Upgrade etcd…”.',
   },
   ETCD_IN_USE: {
     what: 'etcd {version} is in use by {clusters}.',
@@ -129,8 +129,8 @@ export default {
     next: 'Check the network and try again. The incomplete file was not kept.',
   },
   CHECKSUM_MISMATCH: {
-    what: 'The file {archive} is not the one that its publisher made: its SHA-256 differs. It was deleted, and none of it was run.',
-    next: 'Try again. If it happens again, something between you and the publisher is altering files.',
+    what: 'The SHA-256 of {archive} differs from the published one. The file was deleted, and never run.',
+    next: 'Try again. If it happens again, a mirror or proxy is altering files.',
   },
   CHECKSUM_UNKNOWN: {
     what: 'The checksum of {archive} could not be fetched, so the file was rejected.',
@@ -142,7 +142,7 @@ export default {
   },
   WRONG_ARCHITECTURE: {
     what: 'The program at {path} is made for {found}; this machine needs {wanted}.',
-    next: 'Download the version for this machine under Settings > etcd. For an existing cluster, choose it in the cluster’s menu: “Upgrade etcd…”.',
+    next: 'Download the right build under Settings > etcd. For an existing cluster, choose “Upgrade etcd…”.',
   },
   PACKAGE_FAILED: {
     what: 'The package could not be installed: {reason}.',
@@ -168,12 +168,12 @@ export default {
     nextNotRunning: 'Start the node to see its status.',
   },
   CONNECTION_CLOSED: {
-    what: 'Quorate closed its connection to {endpoint} before the answer came. This happens when the endpoints or their settings change.',
+    what: 'The connection’s settings changed, so Quorate closed it before {endpoint} answered.',
     next: 'Check what is there now before you do it again.',
   },
   DEADLINE_EXCEEDED: {
     what: '{endpoint} did not answer within {afterMs} ms.',
-    next: 'The member may be paused, overloaded or without a leader. Live views are retried automatically; a failed action is not.',
+    next: 'The member may be paused, overloaded or without a leader. Live views retry; actions do not.',
   },
   ETCD_ERROR: {
     what: '{endpoint} answered with an error: {message} ({code}).',
@@ -184,7 +184,7 @@ export default {
     what: 'None of the endpoints can be used: {endpoints}. {because}',
     none: 'No node of this cluster is running.',
     nextNone: 'Start the cluster, then try again.',
-    next: 'Check that the cluster is running and not paused. For a remote cluster, check its addresses, too. Live views are retried automatically; a failed action is not.',
+    next: 'Check that the cluster is running and not paused, and that its addresses are right. Live views retry; actions do not.',
   },
   OUTCOME_UNKNOWN: {
     what: 'It is not known whether this took effect ({action}). {because}',
@@ -234,7 +234,7 @@ export default {
     next: 'Write a byte as \\xNN and a backslash as \\\\.',
   },
   VALUE_TOO_LARGE: {
-    what: 'The value is {mib} MiB in size, too large to be shown: the limit is {limitMib} MiB.',
+    what: 'The value has {mib} MiB, and Quorate shows at most {limitMib} MiB.',
     next: 'Read it with etcdctl, and write it to a file.',
   },
   VALUE_TOO_COMPLEX: {
@@ -262,13 +262,13 @@ export default {
     next: 'Open Cluster, and follow the steps in the alarm’s banner.',
   },
   NO_SPACE: {
-    what: 'The database has reached its quota (NOSPACE), so etcd refuses writes. It still applies the write that crosses the quota, so check whether yours took effect.',
+    what: 'The database has reached its quota (NOSPACE), so etcd refuses writes. Your last write may still have taken effect.',
     next: 'Compact old revisions, defragment each member, then disarm the alarm. The Cluster area shows these steps.',
   },
   REVISION_COMPACTED: {
     what: 'Revision {revision} has been compacted: it is gone for good.',
     upTo: 'Revision {revision} has been compacted: everything before {compacted} is gone for good.',
-    unnamed: 'The server says that it does not have the revision that this call needs.',
+    unnamed: 'The server does not have the revision that this call needs.',
     next: 'Choose a later revision.',
     nextUnnamed: 'Try again. If this keeps happening, check the member’s log.',
     nextFrom: 'Read or watch from {compacted} on.',
@@ -278,7 +278,7 @@ export default {
     next: 'Choose a revision up to the current one.',
   },
   TOO_MANY_ALERTS: {
-    what: 'This watch already has {limit} alerts, the most it can have.',
+    what: 'A watch can have at most {limit} alerts.',
     next: 'Remove one, or add this one to another watch.',
   },
   ALERT_BLIND: {
@@ -289,28 +289,26 @@ export default {
     next: 'The alert was not saved.',
   },
   TOO_MANY_WATCHES: {
-    what: 'There are already {limit} watches, the most that a connection can have.',
+    what: 'A connection can have at most {limit} watches.',
     next: 'Close one that you no longer need: each keeps up to 64 MiB of changes.',
   },
   TOO_MANY_GRANTS: {
-    roles: 'User “{user}” cannot read all keys, and has {count} roles: Quorate looks into {limit} at most.',
-    permissions:
-      'User “{user}” cannot read all keys, and their roles have {count} permissions or more: Quorate looks into {limit} at most.',
-    ranges:
-      'User “{user}” cannot read all keys, only {count} separate ranges of them: Quorate lists {limit} at most.',
-    size: 'User “{user}” cannot read all keys, and their roles name keys of {count} KiB or more in total: Quorate looks into {limit} KiB at most.',
+    roles: 'User “{user}” has {count} roles, and Quorate checks at most {limit}.',
+    permissions: 'User “{user}” has {count} permissions or more, and Quorate checks at most {limit}.',
+    ranges: 'User “{user}” can read {count} separate ranges, and Quorate lists at most {limit}.',
+    size: 'The permissions of user “{user}” take {count} KiB or more, and Quorate checks at most {limit} KiB.',
     next: 'Connect as a user with fewer roles, or with broader ones.',
   },
   KEYS_TOO_LARGE: {
-    what: 'The keys take up more than {limitMib} MiB, without their values. Quorate keeps no more than that.',
-    next: 'Check that this is the server you want, or connect as a user who can read only some of the keys.',
+    what: 'The key names alone exceed Quorate’s limit of {limitMib} MiB.',
+    next: 'Check that this is the right server, or connect as a user who can read fewer keys.',
   },
   NO_STREAM_LEFT: {
     what: '{endpoint} limits concurrent calls to {limit}, so this watch would block all reads and writes.',
     next: 'Stop another watch, or raise etcd’s --max-concurrent-streams. The key tree needs a watch, too.',
   },
   TOO_MANY_STREAMS: {
-    what: 'This window follows {limit} things at once, the most that it can.',
+    what: 'A window can follow at most {limit} things at once.',
     next: 'Close what you no longer need, or reload the window.',
   },
   TERMINAL_OFF: {
@@ -322,7 +320,7 @@ export default {
     next: 'Check that the SHELL variable names a working shell, then try again.',
   },
   TOO_MANY_TERMINALS: {
-    what: 'There are already {limit} terminals, the most there can be.',
+    what: 'At most {limit} terminals can be open.',
     next: 'Close one that you no longer need.',
   },
   READ_ONLY: {

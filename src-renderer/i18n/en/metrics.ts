@@ -84,8 +84,8 @@ export default {
     some: 'No metrics from {members}',
     line: '{members}: {why}',
     remote:
-      'Check that each member runs and has an endpoint in the connection. If etcd serves its metrics elsewhere (--listen-metrics-urls), add those addresses under Advanced. kubeadm, k3s and RKE2 use http://127.0.0.1:2381 on each node, which an SSH route reaches.',
-    local: 'The charts go on when the nodes run and answer.',
+      'Check that each member runs and has an endpoint here. Add any --listen-metrics-urls under Advanced. kubeadm, k3s and RKE2 use http://127.0.0.1:2381, which an SSH route reaches.',
+    local: 'The charts resume when the nodes answer.',
     edit: 'Edit connection…',
   },
   problem: {

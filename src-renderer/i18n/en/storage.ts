@@ -11,7 +11,7 @@ export default {
   learner: 'learner',
   status: {
     label: 'db',
-    hint: 'The fullest database among the members, out of its quota. Above that, etcd refuses writes. Opens Storage',
+    hint: 'The fullest member’s database and its quota. Opens Storage',
   },
   part: {
     live: 'Live data',
@@ -26,9 +26,8 @@ export default {
   unmeasured: 'etcd does not tell live data from history. A scan of all keys does.',
   measure: 'Measure',
   quota: {
-    assumed:
-      'Before 3.6, etcd tells its quota only in its metrics, which could not be read. The default is assumed.',
-    unknown: 'Before 3.6, etcd tells its quota only in its metrics, which could not be read.',
+    assumed: 'The quota could not be read from the metrics, so the default is assumed.',
+    unknown: 'The quota could not be read from the metrics.',
     off: 'The quota is switched off.',
   },
   growth: {
@@ -42,7 +41,7 @@ export default {
   unreached:
     'No endpoint of this connection leads to {members}. Add the missing addresses to the connection.',
   hashes: 'Compare the members’ data (hashes)',
-  hashesHint: 'Hashes each member’s keys at one revision. Each member reads its whole database for that',
+  hashesHint: 'Each member reads its whole database to hash its keys',
   compact: {
     open: 'Compact…',
     command: 'Compact the history…',
@@ -51,16 +50,16 @@ export default {
     reading: 'Reading which revisions exist…',
     keep: 'Keep',
     recent: 'Recent history',
-    recentHint: 'Watches that are a little behind go on, and recent changes can still be looked up.',
+    recentHint: 'Lagging watches keep working, and recent changes stay readable.',
     none: 'Only the current values',
-    noneHint: 'Frees the most. Every watch that is behind must read its keys again.',
+    noneHint: 'Frees the most. Lagging watches must read their keys again.',
     revisions: 'Past revisions to keep',
     has: 'The cluster has no past revision. | The cluster has 1 past revision. | The cluster has {n} past revisions.',
     invalid: 'Enter a whole number, 0 or more.',
     nothing: 'There is no older history to discard.',
     lost: 'Revision {first} will be lost. | Revisions {first} to {last} will be lost.',
     lostText:
-      'The earlier values and deleted keys of that time can no longer be read or restored, and watches cannot resume from there. The current values stay. This cannot be undone.',
+      'Their values and deleted keys can no longer be read, restored or watched. The current values stay. This cannot be undone.',
     namespace: 'This affects all keys of the cluster, also those outside the namespace.',
     frees: 'This frees about {size} in each member.',
     freesNothing: 'This frees nothing.',
@@ -76,7 +75,7 @@ export default {
     submit: 'Defragment',
     gain: 'This releases about {gain}.',
     little: 'There is little to gain. Compact first, to turn history into free space.',
-    how: 'The members take turns, the leader last. Each does not answer during its turn, about 10 s for each GiB, and must catch up before the next one begins.',
+    how: 'The members take turns, the leader last. Each pauses for about 10 s per GiB, and catches up before the next begins.',
     alone: 'The cluster does not answer meanwhile, about 10 s for each GiB.',
     member: 'Member',
     now: 'Now',

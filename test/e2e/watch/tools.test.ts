@@ -107,7 +107,7 @@ it('what is shown is saved, after a folder that cannot be used', async () => {
   await button(page, 'Save…').click();
   await field('Folder').fill('/dev/null/logs');
   await button(page, 'Save').click();
-  await page.getByText('Something else is at').waitFor();
+  await page.getByText('is the wrong kind of file').waitFor();
   await field('Folder').and(page.locator('[aria-invalid=true]:focus')).waitFor();
   await field('Folder').fill('');
   await field('Folder').press('Enter');

@@ -107,7 +107,7 @@ it('a key whose value is too large to be shown is not said to be gone', async ()
   calls.get.mockRejectedValue({ code: 'VALUE_TOO_LARGE', data: { mib: 9, limitMib: 8 } });
   const wrapper = show();
   await flushPromises();
-  expect(wrapper.text()).toContain('The value is 9 MiB in size, too large to be shown');
+  expect(wrapper.text()).toContain('The value has 9 MiB, and Quorate shows at most');
   expect(wrapper.getComponent(KeyMenu).props('exists')).toBe(true);
 });
 

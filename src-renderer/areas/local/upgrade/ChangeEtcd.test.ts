@@ -145,7 +145,7 @@ describe('the dialog that changes the etcd of a cluster', () => {
   });
 
   it.each([
-    ['3.5.30', '3.7.0 cannot take it over in one step', 'First run the cluster with 3.6.11'],
+    ['3.5.30', 'cannot go to 3.7.0 in one step', 'First run the cluster with 3.6.11'],
     ['3.8.0', '3.7.0 cannot read it', 'Choose 3.8.0'],
   ])(
     'refuses before it is asked what data of %s cannot take, and names the way',
