@@ -9,13 +9,14 @@ import { type Decode, secretsIn } from './export/secrets';
 
 interface Export extends Pick<ExportRequest, 'format' | 'options' | 'secrets'> {
   readonly source: OpenConnection;
+  readonly isSelection: boolean;
   readonly path: string;
   readonly decode: Decode;
 }
 
 /** Writes a source to a file, one page at a time. */
 export async function exportKeys(
-  { source, path, format, options = {}, secrets, decode }: Export,
+  { source, isSelection, path, format, options = {}, secrets, decode }: Export,
   { signal, progress }: JobReport<'exportKeys'>,
 ): Promise<JobResult<'exportKeys'>> {
   const { prefix, count, revision, readFrom, isPartial } = source;
@@ -38,7 +39,7 @@ export async function exportKeys(
   }
 
   const write = await writerOf(format);
-  const input = { pages, prefix, revision, clusterId: readFrom.clusterId, isMasked };
+  const input = { pages, prefix, revision, clusterId: readFrom.clusterId, isMasked, isPartial: isPartial || isSelection };
   const bytes = await writePrivateFile(path, write(input, options));
   return {
     count,

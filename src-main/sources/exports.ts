@@ -27,9 +27,10 @@ export function startExport({ source, target, ...how }: ExportRequest, needs: Ex
       const opened = await sources.open(source, report.signal);
       report.step('reading', { revision: String(opened.revision) });
       const decode = decoderOf(source, needs, report.signal);
-      const run = () => exportKeys({ ...how, source: opened, path, decode }, report);
+      const isSelection = source.selection !== undefined;
+      const run = () => exportKeys({ ...how, source: opened, isSelection, path, decode }, report);
       // No one command reads a selection.
-      const result = await (source.selection
+      const result = await (isSelection
         ? run()
         : recorded(commands, { connection, area: 'keys', command: getCommand(opened) }, run));
       if (target.kind === 'download') await sources.transfers.keep(id, { path, size: result.bytes });

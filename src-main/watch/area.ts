@@ -39,6 +39,7 @@ export function watchRouter(os: Implementer['watch'], watches: Watches) {
       const entry = watches.get(watch).log.entry(seq);
       return entry && eventOf(seq, entry);
     }),
+    previews: os.previews.handler(({ input, signal }) => watches.previews(input.watch, input.seq, signal)),
     undoEdits: os.undoEdits.handler(({ input: { watch, seq } }) => {
       const { log, info } = watches.get(watch);
       return undoEditsOf(log, info, seq);

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import {
   blindSpot,
   defaultOptions,
+  type EventPreviews,
   type FailedFile,
   MAX_WATCHES,
   type WatchesState,
@@ -19,6 +20,7 @@ import { type Recorder, recorded } from '../base/etcdctl/recorder';
 import { watchCommand } from '../base/etcdctl/watch-command';
 import type { WatchSource } from './feed';
 import { decoderOf, type DecodingValues } from './log/decoder';
+import { previewsOf } from './log/previews';
 import { SharedBudget } from './log/shared-budget';
 import { LoggedWatch, type LoggedWatchOptions } from './logged-watch';
 import { keyRangeOf } from './range';
@@ -121,9 +123,13 @@ export class Watches implements Disposable {
 
   /** NOT_FOUND when it was stopped. */
   get(id: string): LoggedWatch {
-    const held = this.#held.get(id);
-    if (!held) throw new Failure('NOT_FOUND', { what: 'watch', name: id });
-    return held.watch;
+    return this.#heldBy(id).watch;
+  }
+
+  /** See `previews` of the contract. */
+  previews(id: string, seq: number, signal?: AbortSignal): Promise<EventPreviews> {
+    const { watch, connection } = this.#heldBy(id);
+    return previewsOf(watch.log.entry(seq), async (pair) => (await this.#options.values?.previews(connection, [pair], signal))?.[0] ?? null);
   }
 
   /** Adds an alert (`alert` null) or changes one. For errors see the contract. */
@@ -169,6 +175,12 @@ export class Watches implements Disposable {
     this.#held.clear();
     this.#listeners.clear();
     await Promise.all(held.map(({ watch }) => watch.dispose()));
+  }
+
+  #heldBy(id: string): Held {
+    const held = this.#held.get(id);
+    if (!held) throw new Failure('NOT_FOUND', { what: 'watch', name: id });
+    return held;
   }
 
   async #start(

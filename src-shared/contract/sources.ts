@@ -78,6 +78,8 @@ const fileSummary = v.object({
   first: v.array(bytes),
   /** Entries that give no key, such as `null` in YAML. */
   skipped: count,
+  /** Whether the file says that it has only some keys of its prefix. */
+  isPartial: v.boolean(),
 });
 export type FileSummary = v.InferOutput<typeof fileSummary>;
 

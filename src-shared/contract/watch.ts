@@ -5,6 +5,7 @@ import { bytes } from './base/bytes';
 import { type FailureCode, type FailureData, failureValue } from './base/failures';
 import { connectionRef } from './base/connection-ref';
 import { keyRange } from './base/key-range';
+import { valuePreview } from './values';
 import { alertInfo, type AlertRule, alertRule, condition, isNarrowing, keyChange } from './watch-rules';
 
 /** A lease's ID as etcd prints it: lower-case hex without leading zeros. */
@@ -165,6 +166,9 @@ const eventRow = v.object({
 });
 export type EventRow = v.InferOutput<typeof eventRow>;
 
+const eventPreviews = v.object({ value: v.nullable(valuePreview), previous: v.nullable(valuePreview) });
+export type EventPreviews = v.InferOutput<typeof eventPreviews>;
+
 /** What happened to the watch itself. */
 export const watchMarker = v.variant('kind', [
   /**
@@ -317,6 +321,8 @@ export const watch = {
   log: list(watchQuery, watchRow),
   /** null when the log dropped it, or it is a marker. VALUE_TOO_LARGE, also for the previous value; KEY_TOO_LONG. */
   event: procedure.input(v.object({ ...ofWatch, seq: count })).output(v.nullable(watchEvent)),
+  /** What the values of an event decode to, with secrets masked. A side is null when the log does not have it. */
+  previews: procedure.input(v.object({ ...ofWatch, seq: count })).output(eventPreviews),
   /** For the transaction of an event; null as for `event`. */
   undoEdits: procedure.input(v.object({ ...ofWatch, seq: count })).output(v.nullable(undoEdits)),
   /** Comes once a second. */

@@ -38,7 +38,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
   usage: 'folder scan scanIfSmall',
   values: 'check decode decodeSent encode obstacle schemas.add schemas.compile schemas.remove',
   watch: `clear dismissFile event holdsSecrets pause removeAlert retry setAlert start startFile stop stopFile
-    undoEdits`,
+    previews undoEdits`,
   workload: 'dismiss',
 };
 

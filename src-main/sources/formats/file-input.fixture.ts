@@ -48,6 +48,7 @@ export async function writeAll(
     revision: 3n,
     clusterId: 'cdf818194e3a8c32',
     isMasked: false,
+    isPartial: false,
   };
   const pieces: Buffer[] = [];
   for await (const piece of write({ ...input, ...about }, options)) pieces.push(Buffer.from(piece));

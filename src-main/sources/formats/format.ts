@@ -24,6 +24,8 @@ export interface FileInput {
   skip(): void;
   /** Notes the prefix that the file says was exported. */
   notePrefix(prefix: Uint8Array): void;
+  /** Notes that the file says it has only some keys of its prefix. */
+  notePartial(): void;
 }
 
 /** Gives a file's entries, some at a time, in any order. The caller sorts them, and refuses empty, repeated and masked keys. */
@@ -40,6 +42,8 @@ export interface ExportInput {
   readonly clusterId: string | undefined;
   /** Whether values that hold secrets come masked. */
   readonly isMasked: boolean;
+  /** Whether it has only some keys of the prefix: a selection, or those that the user may read. */
+  readonly isPartial: boolean;
 }
 
 /** Gives a file's content, best one piece for each page. Text is written as UTF-8. FORMAT_CANNOT_HOLD. */

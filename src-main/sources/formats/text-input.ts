@@ -9,6 +9,7 @@ const MAX_LINE = 64 * 2 ** 20;
 /** Gives a reader the text of a file's bytes, and keeps what the reader notes. */
 export class TextInput implements FileInput {
   skipped = 0;
+  isPartial = false;
   prefix: Uint8Array | null = null;
 
   constructor(
@@ -49,6 +50,10 @@ export class TextInput implements FileInput {
 
   notePrefix(prefix: Uint8Array): void {
     this.prefix = prefix;
+  }
+
+  notePartial(): void {
+    this.isPartial = true;
   }
 
   /** Without a piece, checks that the file does not end inside a character. */

@@ -29,7 +29,7 @@ export const asStored: Decoder = {
   },
 };
 
-export type DecodingValues = Pick<Values, 'contents' | 'field'>;
+export type DecodingValues = Pick<Values, 'contents' | 'field' | 'previews'>;
 
 /** Plain text and JSON are read at once, and all else by `values`. */
 export function decoderOf(values: DecodingValues, connection: ConnectionRef): Decoder {

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { KeyRound } from '@lucide/vue';
-import { bytesEqual, toText } from '@shared/bytes';
+import { toText } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { computed, nextTick, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
 import { t, type TextsIn } from '../../i18n/text';
 import { registerCommands } from '../../actions/commands';
 import UiEmpty from '../../ui/UiEmpty.vue';
@@ -23,14 +23,16 @@ import { kindOfKey } from './view/paths';
 import { useSearches } from './search/queries/search';
 import { provideSelection } from './selection/selection';
 import SelectionBar from './selection/SelectionBar.vue';
+import KeyTabs from './tabs/KeyTabs.vue';
 import KeyTreePanel from './tree/KeyTreePanel.vue';
 import { providePermissions } from './tree/permission-marks';
 import { useKeyActions } from './actions/key-actions';
 import { DEFAULT_WIDTH, useTreeWidth } from './tree/tree-width';
 import { ALL_KEYS, type KeySubject } from './view/subject';
-import type { KeysView, Selection } from './view/view';
+import type { Selection } from './view/tabs';
+import type { KeysView } from './view/view';
 
-/** The tree of keys, and beside it the open key or folder. Remounted for each connection. */
+/** The tree of keys, and beside it the open keys and folders. Remounted for each connection. */
 const { connection, view } = defineProps<{ connection: ConnectionRef; view: KeysView }>();
 const actions = useKeyActions();
 providePreviews(connection);
@@ -51,6 +53,7 @@ const panel = useTemplateRef<{
 }>('panel');
 const pane = useTemplateRef<{ readonly focus: () => void }>('pane');
 const selection = computed(() => view.selection.value);
+const tabPanel = useId();
 const picked = provideSelection(connection, view, () => panel.value?.tree ?? null);
 
 function clearPicks(): void {
@@ -59,7 +62,7 @@ function clearPicks(): void {
   picks.value = null;
   panel.value?.focus();
 }
-function show(next: Selection | null): void {
+function show(next: Selection): void {
   view.select(next);
 }
 function openRow(row: TreeRow): void {
@@ -87,14 +90,15 @@ function reveal(path: Uint8Array): void {
   void nextTick(() => panel.value?.reveal(path));
 }
 watch(view.revealed, (path) => path && panel.value?.reveal(path));
+/** What the user asks for by name keeps its tab. */
 function goTo(next: Selection): void {
   show(next);
+  view.tabs.keep(next);
   reveal(next.path);
 }
 /** Closes what was deleted. */
 function onRemoved(path: Uint8Array): void {
-  const now = selection.value;
-  if (now && bytesEqual(now.path, path)) show(null);
+  for (const kind of ['key', 'folder'] as const) view.tabs.close({ kind, path });
   void nextTick(() => panel.value?.focus());
 }
 
@@ -110,6 +114,7 @@ registerCommands(() => {
   const group = t('keys.command.group');
   const isOpen = () => selection.value !== null;
   const open = selection.value && subjectOf(selection.value);
+  const onOpen = actions.commands(group, open).filter(({ id }) => id !== 'keys.new');
   const title = (name: TextsIn<'keys.command'>) => t(`keys.command.${name}`);
   return [
     {
@@ -146,7 +151,7 @@ registerCommands(() => {
       id: 'keys.schemas',
       group,
       title: t('schemas.open'),
-      run: () => void actions.run('schemas', open ?? ALL_KEYS),
+      run: () => void actions.run('schemas', { ...ALL_KEYS, path: open?.path ?? ALL_KEYS.path }),
     },
     { id: 'keys.reload', group, title: title('reload'), run: () => void panel.value?.reload() },
     {
@@ -156,9 +161,11 @@ registerCommands(() => {
       enabled: isOpen,
       run: () => panel.value?.revealOpen(),
     },
-    // What is open takes the place of all keys, where the action applies to it.
-    ...actions.ofAll.commands(group, ALL_KEYS),
-    ...actions.commands(group, open).filter(({ id }) => id !== 'keys.new'),
+    // Where both have one name, the action on what is open takes the place of the one on all keys.
+    ...actions.ofAll
+      .commands(group, ALL_KEYS)
+      .map((all) => (onOpen.some((each) => each.id === all.id && each.title !== all.title) ? { ...all, id: `${all.id}.all` } : all)),
+    ...onOpen,
   ];
 });
 </script>
@@ -207,6 +214,9 @@ registerCommands(() => {
           @reveal="reveal"
           @closed="panel?.focus()"
         />
+        <div v-show="selection || !search.isOpen" class="flex min-h-0 flex-col">
+        <KeyTabs :connection="connection" :view="view" :panel="tabPanel" @switched="panel?.revealOpen()" @emptied="panel?.focus()" />
+        <div :id="tabPanel" class="grid min-h-0 flex-1 grid-cols-1 grid-rows-1" :role="selection ? 'tabpanel' : undefined">
         <div v-if="selection?.kind === 'key'" :key="toText(selection.path)" class="flex min-h-0 flex-col">
           <KeyPane
             ref="pane"
@@ -214,7 +224,7 @@ registerCommands(() => {
             :connection="connection"
             :path="selection.path"
             :tree-error="panel?.error"
-            @removed="show(null)"
+            @removed="view.tabs.close(selection)"
           />
           <FolderTable
             v-if="panel?.tree && subjectOf(selection).kind === 'both'"
@@ -240,11 +250,12 @@ registerCommands(() => {
           @expand="panel?.expandAll(selection.path)"
         />
         <UiEmpty
-          v-else-if="!search.isOpen"
+          v-else
           :icon="KeyRound"
           :title="t('keys.panes.none')"
           :text="t('keys.empty.pane')"
         />
+</div></div>
         <StoreNotice :connection="connection" @dismissed="panel?.focus()" />
       </div>
     </div>

@@ -1,17 +1,20 @@
 <script setup lang="ts">
 import { Plus, RotateCw, Trash2, TriangleAlert } from '@lucide/vue';
-import type { EventRow, WatchRow } from '@shared/contract/watch';
+import type { WatchRow } from '@shared/contract/watch';
 import { leaseText } from '@shared/lease-id';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import KeyText from '../../values/KeyText.vue';
+import { withBreakSigns } from '../../values/line-breaks';
 import { formatClockMs, formatNumber } from '../../words/format';
 import { inlineDiff, type Piece, shortText } from './event-text';
 import type { EventColumn } from './columns';
 import { markerText } from './marker-text';
+import { type RowTexts, useRowTexts } from './row-texts';
 
 /** One event of a watch in one row, or something that happened to the watch itself. Undefined while it loads. */
-const { row, columns, withPrevious } = defineProps<{
+const { watchId, row, columns, withPrevious } = defineProps<{
+  watchId: string;
   row: WatchRow | undefined;
   columns: readonly EventColumn[];
   /** Whether the watch asks for previous values. */
@@ -37,14 +40,16 @@ const isLoss = computed(
     marker.value &&
     ['missed', 'uncertain', 'other-history', 'other-cluster', 'ended'].includes(marker.value.kind),
 );
-const value = computed(() => (event.value ? valuePieces(event.value) : []));
+const texts = useRowTexts(
+  () => watchId,
+  () => (columns.includes('value') ? event.value : null),
+);
+const value = computed(() => valuePieces(texts.value));
 
 /** The new value as a diff to the previous one; for a deletion, the deleted value. */
-function valuePieces({ value: now, previous }: EventRow): readonly Piece[] {
-  if (now === null) return previous ? [{ kind: 'removed', text: shortText(previous) }] : [];
-  return previous
-    ? inlineDiff(shortText(previous), shortText(now))
-    : [{ kind: 'same', text: shortText(now) }];
+function valuePieces({ value: now, previous }: RowTexts): readonly Piece[] {
+  if (now === null) return previous === null ? [] : [{ kind: 'removed', text: previous }];
+  return previous === null ? [{ kind: 'same', text: now }] : inlineDiff(previous, now);
 }
 
 /** Whether there was a previous value that a compaction removed before the change arrived. */
@@ -101,13 +106,14 @@ function replaces(index: number): boolean {
           ><KeyText dir="ltr" :text="shortText(event.key)" one-line
         /></span>
         <span v-else-if="column === 'value'" class="cell font-mono text-xs text-ink-muted"
+          ><span v-for="(step, index) in texts.steps" :key="index" class="mr-1.5 rounded-sm border border-line px-1 font-sans text-2xs">{{ t(`values.formats.${step}`) }}</span
           ><component
             :is="tags[piece.kind]"
             v-for="(piece, index) in value"
             :key="index"
             class="rounded-sm"
             :class="[pieceLooks[piece.kind], replaces(index) ? 'ml-1' : '']"
-            >{{ piece.text }}</component
+            >{{ withBreakSigns(piece.text) }}</component
           ><span v-if="isPreviousGone" class="text-ink-faint" :class="value.length > 0 ? 'ml-2' : ''">{{
             t('watch.previousCompacted')
           }}</span></span

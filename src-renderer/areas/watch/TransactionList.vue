@@ -41,7 +41,7 @@ const title = computed(() => t('watch.group.title', { revision: formatNumber(row
         :label="title"
       >
         <template #row="{ index }"
-          ><EventLine :row="list.row(index)" :columns="['change', 'key']"
+          ><EventLine :watch-id="watch" :row="list.row(index)" :columns="['change', 'key']"
         /></template>
       </UiVirtualList>
     </div>

@@ -167,7 +167,7 @@ defineExpose({ focusSearch: () => toolbar.value?.focusSearch() });
             @keydown.esc="close"
           >
             <template #row="{ row, columns: shown }"
-              ><EventLine :row="row" :columns="shown" :with-previous="withPrevious"
+              ><EventLine :watch-id="info.id" :row="row" :columns="shown" :with-previous="withPrevious"
             /></template>
           </ListView>
         </div>

@@ -1,5 +1,6 @@
 import { toText } from '@shared/bytes';
 import type { CutBytes } from '@shared/contract/watch';
+import { autoMode } from '../../values/value-mode';
 
 /** Bytes of a key or a value that a row draws: more never fits. */
 const DRAWN = 300;
@@ -10,6 +11,11 @@ const CONTEXT = 20;
 export function shortText({ bytes, size }: CutBytes): string {
   const drawn = wholeCharacters(bytes, DRAWN);
   return drawn.length < size ? `${toText(drawn)}…` : toText(drawn);
+}
+
+/** Whether a value begins with bytes that are not text. */
+export function isBinary({ bytes }: CutBytes): boolean {
+  return autoMode(wholeCharacters(bytes, DRAWN)) === 'hex';
 }
 
 /** At most the first `max` bytes, without half a character at the end. */

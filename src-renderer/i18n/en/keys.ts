@@ -4,6 +4,20 @@ import removal from './keys/removal';
 export default {
   title: 'Keys',
   panes: { tree: 'All keys', width: 'Width of the tree', none: 'No key open' },
+  tabs: {
+    label: 'Open keys and folders',
+    menu: 'Tabs',
+    keep: 'Keep this tab open',
+    close: 'Close this tab',
+    closeOf: 'Close the tab {path}',
+    closeOthers: 'Close other saved tabs',
+    closeSaved: 'Close all saved tabs',
+    next: 'Next tab',
+    previous: 'Previous tab',
+    discardTitle: 'Discard your edit?',
+    discardText: '{path} has an unsaved edit.',
+    discard: 'Discard and close',
+  },
   tree: {
     within: 'In the folder {folder}',
     label: 'Keys by folder',
@@ -119,7 +133,7 @@ export default {
       'The names of all {n} keys were searched, including those in collapsed folders. Values are not searched.',
     noMatchLoading: 'None so far: {searched} of {of} keys searched.',
     clear: 'Clear search',
-    pane: 'Select a key to view and edit its value, or a folder to work with everything in it.',
+    pane: 'Select a key to view and edit its value, or a folder to work with everything in it. Double-click to keep it open in a tab.',
   },
   /** Keys to try things with. */
   sample: {
@@ -304,7 +318,6 @@ export default {
   },
   ...removal,
   folder: {
-    deleted: 'Deleted keys…',
     watch: 'Watch this prefix',
     label: 'Folder {path}',
     copy: 'Copy prefix',
@@ -318,10 +331,8 @@ export default {
     readable: 'No keys that you may read. | One key that you may read. | {n} keys that you may read.',
     none: 'No keys start with this any more.',
     again: 'Count the leased keys again',
-    newKey: 'New key in this folder…',
     expand: 'Expand all below',
     collapse: 'Collapse all below',
-    remove: 'Delete folder…',
     list: 'What is in the folder',
     holds: 'one key | {n} keys',
     column: {

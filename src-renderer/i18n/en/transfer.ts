@@ -54,7 +54,7 @@ export default {
   },
   import: {
     action: 'Import into this folder…',
-    command: 'Import a file into this folder…',
+    command: 'Import a file into the open folder…',
     all: 'Import keys…',
     title: 'Import keys',
     text: 'From an export of Quorate, etcdctl, Consul or another tool, or from YAML, JSON, CSV, .env or .properties.',
@@ -62,6 +62,10 @@ export default {
     fromHint: 'Only keys with this prefix are imported, and the prefix below replaces it.',
     noMatch: 'No key in the file has this prefix.',
     to: 'Import under the prefix',
+    toFolder: 'This is the folder that you chose. You can type another prefix.',
+    renames: 'The keys get other names than in the file.',
+    keepNames: 'Keep their names',
+    removesUnexported: 'The file is a partial export, so this also removes the keys that were left out of it.',
     examples: 'The first keys after the import',
     remove: 'Remove keys that the file does not have',
     removeUnder: 'Applies to all keys under {prefix}. The review lists them.',
@@ -72,6 +76,7 @@ export default {
   file: {
     choose: 'Choose a file…',
     reading: 'Reading the file…',
+    partial: 'This is a partial export: it has only some keys of its folder.',
     unknown: 'Quorate does not recognise this file. Choose its format.',
     keys: 'The file has no keys. | The file has {n} key. | The file has {n} keys.',
     skipped:

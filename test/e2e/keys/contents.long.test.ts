@@ -51,7 +51,7 @@ afterAll(() => Promise.all([home.dispose(), other.dispose()]));
 
 it('the sample keyspaces overwrite nothing, and are recognised as a Kubernetes store', async () => {
   await etcdctl('put', '/myapp/config.yaml', 'mine');
-  await keyboard.command('Put sample keyspaces');
+  await keyboard.command('Add sample data');
   await page.getByText('You put 91 sample keys').waitFor(ONE_BY_ONE);
   expect(await etcdctl('get', '/myapp/config.yaml')).toContain('mine');
   await page.getByRole('note').getByText(WARNING).waitFor();
@@ -63,7 +63,7 @@ it('a folder is counted again when its last key is deleted', async () => {
   await etcdctl('put', '/emptied/a', '1');
   await etcdctl('put', '/emptied/b', '1');
   await view.goTo('prefix', '/emptied/');
-  await page.getByText('None had a lease').waitFor();
+  await page.getByText('No leases').waitFor();
   await expect.poll(() => view.rows(1)).toEqual(['a', 'b']);
   await etcdctl('del', '--prefix', '/emptied/');
   await page.getByText('No keys start with this any more.').waitFor();
@@ -71,7 +71,7 @@ it('a folder is counted again when its last key is deleted', async () => {
 
 it('a table has columns for JSON fields, is sorted by keyboard, and stays sorted', async () => {
   await view.goTo('prefix', '/service/shop/members/');
-  await page.getByText('3 had a lease').waitFor();
+  await page.getByText('3 with a lease').waitFor();
   await keyboard.fill(view.field, '.xlog_location\n');
   await keyboard.tabTo(view.title('Name'));
   await keyboard.press('ArrowRight');

@@ -134,7 +134,7 @@ it('Cilium: the whole key on hover and in a copy, leased keys counted, several d
   await view.click('Copy key');
   await expect.poll(() => copied.jsonValue()).toEqual([key]);
   await view.goTo('prefix', 'cilium/');
-  await seen(page, '3 had a lease');
+  await seen(page, '3 with a lease');
   await group('Another, or several…');
   await page.getByRole('textbox', { name: 'Delimiters' }).fill('/ ;');
   await view.click('Apply');
@@ -145,7 +145,7 @@ it('Cilium: the whole key on hover and in a copy, leased keys counted, several d
 it('Traefik: indices in number order, a folder edited as YAML, and a quoted command', async () => {
   await lists('traefik/http/services/app/loadBalancer/servers/', /^9\|.*\n10\|/m);
   await view.goTo('prefix', 'traefik/http/routers/app/');
-  await view.pick('Other tools for this folder', 'Edit as YAML…');
+  await view.button('Edit as YAML…').click();
   await page.getByRole('textbox', { name: 'Keys as YAML' }).press('Control+End');
   await page.keyboard.insertText('tls: true');
   await view.click('Review changes', 'Save');

@@ -101,7 +101,7 @@ it('by mouse, a folder gets a schema and a column, and is duplicated', async () 
   await view.field.fill('.host');
   await view.click('Add the column');
   await expect.poll(() => view.rows(2)).toEqual(['Tablet|db-0']);
-  await view.click('Duplicate folder…');
+  await view.pick('Other tools for this folder', 'Duplicate folder…');
   await box('New prefix').fill('twin/');
   await view.click('Review…');
   await page.getByRole('button', { name: /^Copy \d+ keys? to/ }).click();

@@ -13,7 +13,7 @@ const screen = (name: string, show: (view: ContentsView, stage: Stage) => Promis
 export const contentsScreens: readonly Screen[] = [
   screen('folder-objects', async (view, { page, etcdctl }) => {
     await new KeysView(page).open();
-    await new Keyboard(page).command('Put sample keyspaces');
+    await new Keyboard(page).command('Add sample data');
     // They are put one by one, which takes a busy machine long.
     await until('the last sample is put', async () => (await etcdctl('get', '/tooz/', '--prefix')) !== '', {
       deadlineMs: 60_000,
@@ -27,7 +27,7 @@ export const contentsScreens: readonly Screen[] = [
   }),
   screen('folder-duplicate', async (view, { page }) => {
     await view.button('Got it').click();
-    await view.button('Duplicate folder…').click();
+    await view.pick('Other tools for this folder', 'Duplicate folder…');
     await page.getByRole('combobox', { name: 'New prefix' }).fill('/backup/pods/');
   }),
   screen('value-copy', async (view, { page }) => {

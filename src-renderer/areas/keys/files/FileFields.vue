@@ -82,5 +82,6 @@ function setFormat(name: string): void {
     </UiDisclosure>
     <UiFailure v-if="error && !isSnapshot" :error="error" />
     <p v-else-if="status" class="text-sm text-ink-muted" role="status">{{ status }}</p>
+    <p v-if="chosen?.summary.isPartial" class="text-sm text-warn">{{ t('transfer.file.partial') }}</p>
   </div>
 </template>

@@ -55,6 +55,10 @@ const showsFrom = computed(
   () => !suggested.value.isConfig || fromField.value !== '' || 'from' in typed.value,
 );
 
+const isIntoFolder = computed(() => folder.length > 0 && toField.value === toText(folder));
+/** Whether whole keys would get other names than they have in the file. */
+const renames = computed(() => chosen.value !== null && !suggested.value.isConfig && fromField.value !== toField.value);
+
 function mistakeIn(parsed: typeof from.value): string | null {
   return parsed.ok ? null : t('keys.create.escape', { found: parsed.found, position: parsed.at + 1 });
 }
@@ -87,7 +91,10 @@ function submit(): void {
   const review = {
     title: t('transfer.import.review', { name: request.value.source.file.name }),
     request: request.value,
-    notes: skipped > 0 ? [t('transfer.file.skipped', { n: formatNumber(skipped) }, skipped)] : [],
+    notes: [
+      ...(skipped > 0 ? [t('transfer.file.skipped', { n: formatNumber(skipped) }, skipped)] : []),
+      ...(remove.value && chosen.value?.summary.isPartial ? [t('transfer.import.removesUnexported')] : []),
+    ],
   };
   open.value = false;
   openReview(review);
@@ -107,7 +114,7 @@ function submit(): void {
       >
         <UiTextInput v-bind="field" :model-value="fromField" mono @update:model-value="typed.from = $event" />
       </UiField>
-      <UiField v-slot="field" :label="t('transfer.import.to')" :error="mistakeIn(to)">
+      <UiField v-slot="field" :label="t('transfer.import.to')" :hint="isIntoFolder ? t('transfer.import.toFolder') : undefined" :error="mistakeIn(to)">
         <KeyInput
           v-bind="field"
           :model-value="toField"
@@ -115,6 +122,10 @@ function submit(): void {
           @update:model-value="typed.to = $event"
         />
       </UiField>
+      <div v-if="renames" class="flex items-center justify-between gap-2 text-sm">
+        <p class="text-warn">{{ t('transfer.import.renames') }}</p>
+        <UiButton size="sm" @click="typed.to = fromField">{{ t('transfer.import.keepNames') }}</UiButton>
+      </div>
       <ul
         v-if="examples.length > 0"
         class="rounded-md border border-line bg-sunken px-2 py-1.5 font-mono text-xs break-all select-text"

@@ -60,6 +60,7 @@ it('a file that is not recognised can be imported once its format is chosen', as
     common: bytes('A'),
     first: [bytes('A')],
     skipped: 0,
+    isPartial: false,
   });
   const dialog = mount(ImportDialog, {
     props: { open: true, connection, folder: bytes('/app/') },

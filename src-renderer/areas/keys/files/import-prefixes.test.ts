@@ -23,6 +23,7 @@ it.each([
         common: bytes(common),
         first: [],
         skipped: 0,
+    isPartial: false,
       },
     },
     bytes(folder),

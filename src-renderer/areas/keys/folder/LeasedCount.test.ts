@@ -20,7 +20,7 @@ it('a folder with large values is counted only on request', async () => {
   expect(countLeased).not.toHaveBeenCalled();
   await wrapper.get('button').trigger('click');
   await flushPromises();
-  expect(wrapper.text()).toBe('3 had a lease');
+  expect(wrapper.text()).toBe('3 with a lease');
 });
 
 it('a count that nobody asked for gives up on a slow link', async () => {

@@ -18,13 +18,13 @@ export interface Move {
 }
 
 /**
- * Takes unsaved edits, and what is open, along to their new names. The cluster tells which keys did move, because the review may
+ * Takes unsaved edits, and the open tabs, along to their new names. The cluster tells which keys did move, because the review may
  * have left some out.
  */
 export async function followMove(
   move: Move,
   keys: Drafts,
-  view: Pick<KeysView, 'selection' | 'select' | 'reveal'>,
+  view: Pick<KeysView, 'tabs' | 'reveal'>,
 ): Promise<void> {
   const { connection } = move;
   const edited = keys.drafts.filter(
@@ -41,13 +41,13 @@ export async function followMove(
     keys.keepDraft(connection, draft.key, null);
   }
 
-  const open = view.selection.value;
-  if (!open) return;
-  const path =
-    open.kind === 'key' ? (await movedKey(move, open.path))?.key : await movedFolder(move, open.path);
-  if (!path || view.selection.value !== open) return;
-  view.select({ kind: open.kind, path });
-  view.reveal(path);
+  const { tabs } = view;
+  for (const tab of tabs.all.value) {
+    const path = tab.kind === 'key' ? (await movedKey(move, tab.path))?.key : await movedFolder(move, tab.path);
+    if (!path) continue;
+    if (tabs.current.value?.id === tab.id) view.reveal(path);
+    tabs.rename(tab, path);
+  }
 }
 
 function newName({ from, to, isKey }: Move, path: Uint8Array): Uint8Array | null {

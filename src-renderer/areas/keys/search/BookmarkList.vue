@@ -11,7 +11,7 @@ import UiDisclosure from '../../../ui/UiDisclosure.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { useBookmarks } from './queries/bookmarks';
 import { formOf, useSearches } from './queries/search';
-import type { Selection } from '../view/view';
+import type { Selection } from '../view/tabs';
 import BookmarkLife from './BookmarkLife.vue';
 
 /** The bookmarked keys and folders, and the saved searches. Not there while there are none. */

@@ -12,7 +12,7 @@ import { announceFailure } from '../../../words/announce';
 import { shortenedToEnd } from '../../../words/format';
 import { useBookmarks } from './queries/bookmarks';
 import { useSearches } from './queries/search';
-import type { Selection } from '../view/view';
+import type { Selection } from '../view/tabs';
 import { noteOpened, recentKeys } from './recent';
 
 /** The palette of keys: those opened lately and the bookmarked ones, or the best matches of what is typed. */

@@ -23,8 +23,8 @@ import type { KeysView } from '../view/view';
 import { withMarks } from '../../../values/key-text';
 
 /**
- * The tree, a window on the engine's. Arrows move, expand and collapse; Enter and a click show the row; F4
- * edits, F2 renames, Insert creates a key in the folder, Delete asks to delete; letters jump to the next row that starts
+ * The tree, a window on the engine's. Arrows move, expand and collapse; Enter and a click show the row, and a double click keeps
+ * its tab; F4 edits, F2 renames, Insert creates a key in the folder, Delete asks to delete; letters jump to the next row that starts
  * with them. F2 and Delete act on the picked keys, if there are any.
  */
 const { tree, view } = defineProps<{ tree: KeyTreeWindow; view: KeysView }>();
@@ -126,6 +126,7 @@ function onClick(event: MouseEvent): void {
   // ignored.
   if (row.kind === 'folder' && event.detail < 2 && (!row.expanded || isOpen(row))) toggle(index, row);
   emit('open', row);
+  if (event.detail === 2) view.tabs.keep({ kind: row.kind === 'folder' ? 'folder' : 'key', path: row.path });
 }
 
 let typedAhead = '';

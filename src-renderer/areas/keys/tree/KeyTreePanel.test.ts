@@ -9,7 +9,7 @@ import type { StorePart } from '../../../connection/store-part.fixture';
 import { sampleCluster, sampleMembers, sampleRow, unreachable, up } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
-import type { Selection } from '../view/view';
+import type { Selection } from '../view/tabs';
 import KeyTreePanel from './KeyTreePanel.vue';
 import TreeFooter from './TreeFooter.vue';
 

@@ -141,7 +141,7 @@ async function putSample(): Promise<void> {
 }
 // It would stay open as a deleted key.
 watch(sample.isThere, (isThere) => {
-  if (!isThere && view.selection.value?.path === openedSample) view.select(null);
+  if (!isThere && openedSample) view.tabs.close({ kind: 'key', path: openedSample });
 });
 function revealOpen(): void {
   const selection = view.selection.value;

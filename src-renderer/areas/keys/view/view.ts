@@ -8,12 +8,7 @@ import { Folders } from './folders';
 import { storedSwitch, type Switch } from './stored-switch';
 import { tooLong } from './paths';
 import type { Picks } from './picks';
-
-/** What is shown beside the tree. */
-export interface Selection {
-  readonly kind: 'key' | 'folder';
-  readonly path: Uint8Array;
-}
+import { type Selection, Tabs } from './tabs';
 
 /** The view of a window on one connection; survives hiding the area. */
 export interface KeysView {
@@ -35,7 +30,9 @@ export interface KeysView {
   readonly ignoresCase: ComputedRef<boolean>;
   /** Whether the user wants exact case, whatever they type. */
   readonly matchCase: Readonly<Ref<boolean>>;
-  readonly selection: Readonly<ShallowRef<Selection | null>>;
+  readonly tabs: Tabs;
+  /** What the current tab shows. */
+  readonly selection: ComputedRef<Selection | null>;
   /** The open key as it was last read, to be shown while its cluster is stopped; null when it was not there. */
   readonly seen: ShallowRef<KeyValue | null>;
   /** The keys that the user picked to act on together; null for none. Those of the tree end with its filter. */
@@ -91,7 +88,7 @@ export function createView(id: string): KeysView {
     openFirst();
   });
 
-  const selection = shallowRef<Selection | null>(null);
+  const tabs = new Tabs(`quorate.keys.tabs ${id}`);
   const revealed = shallowRef<Uint8Array | null>(null);
   const picks = shallowRef<Picks | null>(null);
   // A picked folder would stand for other keys than the user saw in it.
@@ -113,7 +110,8 @@ export function createView(id: string): KeysView {
     filter,
     ignoresCase,
     matchCase,
-    selection,
+    tabs,
+    selection: tabs.selection,
     picks,
     isPicking: ref(false),
     seen: shallowRef(null),
@@ -128,7 +126,7 @@ export function createView(id: string): KeysView {
     select(next) {
       const disabledReason = next && tooLong(next.path);
       if (disabledReason) showToast({ tone: 'warn', ...disabledReason });
-      else selection.value = next;
+      else tabs.show(next);
     },
     revealed,
     reveal(path) {

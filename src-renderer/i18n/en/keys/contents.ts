@@ -37,13 +37,13 @@ export default {
     tooMany: 'A table shows {n} fields at most. Remove one first.',
   },
   leased: {
-    count: 'None had a lease | One had a lease | {n} had a lease',
+    count: 'No leases | One with a lease | {n} with a lease',
     ask: 'Count leased keys',
     hint: 'Reads every value in this folder',
     stop: 'Counting… Stop',
   },
   samples: {
-    put: 'Put sample keyspaces',
+    put: 'Add sample data',
     hint: 'As Kubernetes, Patroni, Traefik and others write them',
     localOnly: 'Only in local clusters: real programs would act on them.',
     there: 'You put one sample key | You put {n} sample keys',
