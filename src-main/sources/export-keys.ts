@@ -39,7 +39,14 @@ export async function exportKeys(
   }
 
   const write = await writerOf(format);
-  const input = { pages, prefix, revision, clusterId: readFrom.clusterId, isMasked, isPartial: isPartial || isSelection };
+  const input = {
+    pages,
+    prefix,
+    revision,
+    clusterId: readFrom.clusterId,
+    isMasked,
+    isPartial: isPartial || isSelection,
+  };
   const bytes = await writePrivateFile(path, write(input, options));
   return {
     count,

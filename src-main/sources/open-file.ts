@@ -45,7 +45,14 @@ export async function openFile(
       kind: 'file',
       prefix: source.prefix,
       count: keys,
-      summary: { keys, first, common, prefix: input.prefix, skipped: input.skipped, isPartial: input.isPartial },
+      summary: {
+        keys,
+        first,
+        common,
+        prefix: input.prefix,
+        skipped: input.skipped,
+        isPartial: input.isPartial,
+      },
       async *pages({ signal: reading, from }) {
         const isReached = (key: Uint8Array) => !from || Buffer.compare(key, from) >= 0;
         const start = lastKeys.findIndex(isReached);

@@ -129,7 +129,10 @@ export class Watches implements Disposable {
   /** See `previews` of the contract. */
   previews(id: string, seq: number, signal?: AbortSignal): Promise<EventPreviews> {
     const { watch, connection } = this.#heldBy(id);
-    return previewsOf(watch.log.entry(seq), async (pair) => (await this.#options.values?.previews(connection, [pair], signal))?.[0] ?? null);
+    return previewsOf(
+      watch.log.entry(seq),
+      async (pair) => (await this.#options.values?.previews(connection, [pair], signal))?.[0] ?? null,
+    );
   }
 
   /** Adds an alert (`alert` null) or changes one. For errors see the contract. */

@@ -61,7 +61,11 @@ watch([() => current, list], () => focusable()?.parentElement?.scrollIntoView({ 
 <template>
   <div class="flex min-h-9 shrink-0 items-end border-b border-line px-2">
     <!-- The list owns its tabs from outside: beside each is a button, which a list of tabs cannot have in it. -->
-    <div role="tablist" :aria-label="label" :aria-owns="tabs.map(({ id }) => `${panel}-${id}`).join(' ')"></div>
+    <div
+      role="tablist"
+      :aria-label="label"
+      :aria-owns="tabs.map(({ id }) => `${panel}-${id}`).join(' ')"
+    ></div>
     <div
       ref="list"
       role="presentation"
@@ -92,7 +96,13 @@ watch([() => current, list], () => focusable()?.parentElement?.scrollIntoView({ 
           <slot name="tab" :tab="tab" />
         </button>
         <slot name="beside" :tab="tab" />
-        <UiIconButton :icon="X" size="sm" tabindex="-1" :label="closeLabel(tab)" @click="emit('close', tab)" />
+        <UiIconButton
+          :icon="X"
+          size="sm"
+          tabindex="-1"
+          :label="closeLabel(tab)"
+          @click="emit('close', tab)"
+        />
       </div>
     </div>
     <slot />

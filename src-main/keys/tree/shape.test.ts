@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { scaled } from '../../../test/support/matrix';
 import { LiveKeys } from '../index/live-keys';
 import { MAX_DEPTH, MAX_FOLDER } from '../../base/bytes/segments';
+import { MAX_SORTED } from './outline/name-order';
 import { JOINED_LEVELS } from './outline/part';
 import { TreeView } from './tree-view';
 
@@ -45,8 +46,15 @@ function childrenOf({ path: above, level, keys }: Node, { delimiters, byNumber }
     nodes.set(segment, node);
   }
   const hasDigit = ({ name }: Node) => /^\d/.test(name);
+  if (!byNumber) return [...nodes.values()];
   const all = [...nodes.values()];
-  if (!byNumber || !all.filter(hasDigit).every(({ name }) => /^(0|[1-9]\d{0,19})$/.test(name))) return all;
+  if (all.length <= MAX_SORTED) {
+    const padded = ({ path }: Node) => path.slice(above.length).replace(/\d+/g, (n) => n.padStart(30, '0'));
+    const named = all.filter((node) => !hasDigit(node));
+    named.sort((a, b) => Number(padded(a) > padded(b)) - Number(padded(a) < padded(b)));
+    all.forEach((node, at) => (all[at] = hasDigit(node) ? node : (named.shift() ?? node)));
+  }
+  if (!all.filter(hasDigit).every(({ name }) => /^(0|[1-9]\d{0,19})$/.test(name))) return all;
   const sorted = all.filter(hasDigit).sort((a, b) => Number(BigInt(a.name) - BigInt(b.name)));
   return all.map((node) => (hasDigit(node) ? (sorted.shift() ?? node) : node));
 }
@@ -98,7 +106,7 @@ const anyOptions = fc.record({
   joinChains: fc.boolean(),
   byNumber: fc.boolean(),
 });
-const anyName = fc.constantFrom('a', 'a', 'a', '', '-', '|', '0', '2', '9', '10', '11', '100', '01', '1a');
+const anyName = fc.constantFrom(...'a,a,a,,-,|,0,2,9,10,11,100,01,1a,a2,a10,a02,a2b,-9,-10'.split(','));
 const anySegment = fc
   .tuple(anyName, fc.constantFrom('/', '/', '/', ':', '||'))
   .map((parts) => parts.join(''));

@@ -147,21 +147,21 @@ export class TreeView implements ListSource<TreeRow> {
 
   /** What is directly in a folder, whether it is open or not. Lives as long as the tree; `dispose` does nothing. */
   folder(path: Uint8Array): ListSource<TreeRow> {
-    const children = () => {
+    const branch = () => {
       this.#outline.advance(0);
-      return new Layout(new Branch(this.#outline, path), { isOpen: false, byNumber: this.#byNumber });
+      return new Branch(this.#outline, path);
     };
     const version = () => this.#version;
     return {
       dropped: 0,
       get length() {
-        return children().length;
+        return branch().length;
       },
       get version() {
         return version();
       },
       rows: (from, to) => {
-        const layout = children();
+        const layout = new Layout(branch(), { isOpen: false, byNumber: this.#byNumber });
         const { branch: parent, length } = layout;
         return Array.from({ length: Math.max(0, Math.min(to, length) - from) }, (_, at) => {
           const { ordinal } = layout.childAt(from + at);

@@ -24,7 +24,11 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Writes bytes and makes no strings, which takes about half the time. */
 export async function* writeQuorate(input: ExportInput): AsyncGenerator<string | Uint8Array> {
-  const about = JSON.stringify({ revision: String(input.revision), cluster: input.clusterId, ...(input.isPartial && { partial: true }) }).slice(1);
+  const about = JSON.stringify({
+    revision: String(input.revision),
+    cluster: input.clusterId,
+    ...(input.isPartial && { partial: true }),
+  }).slice(1);
   const prefix = Buffer.allocUnsafe(FRAME + 2 * input.prefix.length);
   const field = prefix.toString('utf8', 0, putField(prefix, 0, 'prefix', input.prefix));
   yield `{"format":"${FORMAT}","version":${VERSION},${field},${about}\n`;
@@ -105,7 +109,11 @@ function isObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null;
 }
 
-function readHeader({ format, version, prefix, prefixBase64, partial }: Fields, input: FileInput, line: number): void {
+function readHeader(
+  { format, version, prefix, prefixBase64, partial }: Fields,
+  input: FileInput,
+  line: number,
+): void {
   if (format !== FORMAT || typeof version !== 'number') throw input.damaged(line, 'shape');
   if (version > VERSION) throw new Failure('KEY_FILE_NEWER', { name: input.name });
   if (partial === true) input.notePartial();

@@ -10,7 +10,8 @@ export async function previewsOf(entry: Entry | null, preview: Preview): Promise
   if (!entry || entry.marker) return { value: null, previous: null };
   const { chunk, index } = entry;
   // Copies, because the log reuses its memory.
-  const of = (value: Uint8Array) => preview({ key: Buffer.from(chunk.key(index)), value: Buffer.from(value) });
+  const of = (value: Uint8Array) =>
+    preview({ key: Buffer.from(chunk.key(index)), value: Buffer.from(value) });
   const [value, previous] = await Promise.all([
     changeAt(chunk.what(index)) === 'deleted' ? null : of(chunk.value(index)),
     chunk.previousRevision(index) === null ? null : of(chunk.previous(index)),

@@ -164,7 +164,11 @@ registerCommands(() => {
     // Where both have one name, the action on what is open takes the place of the one on all keys.
     ...actions.ofAll
       .commands(group, ALL_KEYS)
-      .map((all) => (onOpen.some((each) => each.id === all.id && each.title !== all.title) ? { ...all, id: `${all.id}.all` } : all)),
+      .map((all) =>
+        onOpen.some((each) => each.id === all.id && each.title !== all.title)
+          ? { ...all, id: `${all.id}.all` }
+          : all,
+      ),
     ...onOpen,
   ];
 });
@@ -215,47 +219,53 @@ registerCommands(() => {
           @closed="panel?.focus()"
         />
         <div v-show="selection || !search.isOpen" class="flex min-h-0 flex-col">
-        <KeyTabs :connection="connection" :view="view" :panel="tabPanel" @switched="panel?.revealOpen()" @emptied="panel?.focus()" />
-        <div :id="tabPanel" class="grid min-h-0 flex-1 grid-cols-1 grid-rows-1" :role="selection ? 'tabpanel' : undefined">
-        <div v-if="selection?.kind === 'key'" :key="toText(selection.path)" class="flex min-h-0 flex-col">
-          <KeyPane
-            ref="pane"
-            class="flex-1"
-            :connection="connection"
-            :path="selection.path"
-            :tree-error="panel?.error"
-            @removed="view.tabs.close(selection)"
-          />
-          <FolderTable
-            v-if="panel?.tree && subjectOf(selection).kind === 'both'"
-            :key="panel.tree"
-            class="border-t border-line pt-2"
+          <KeyTabs
             :connection="connection"
             :view="view"
-            :tree="panel.tree"
-            :path="selection.path"
-            :shown-error="panel.error"
-            @open="openRow"
+            :panel="tabPanel"
+            @switched="panel?.revealOpen()"
+            @emptied="panel?.focus()"
           />
+          <div
+            :id="tabPanel"
+            class="grid min-h-0 flex-1 grid-cols-1 grid-rows-1"
+            :role="selection ? 'tabpanel' : undefined"
+          >
+            <div v-if="selection?.kind === 'key'" :key="toText(selection.path)" class="flex min-h-0 flex-col">
+              <KeyPane
+                ref="pane"
+                class="flex-1"
+                :connection="connection"
+                :path="selection.path"
+                :tree-error="panel?.error"
+                @removed="view.tabs.close(selection)"
+              />
+              <FolderTable
+                v-if="panel?.tree && subjectOf(selection).kind === 'both'"
+                :key="panel.tree"
+                class="border-t border-line pt-2"
+                :connection="connection"
+                :view="view"
+                :tree="panel.tree"
+                :path="selection.path"
+                :shown-error="panel.error"
+                @open="openRow"
+              />
+            </div>
+            <FolderPane
+              v-else-if="selection"
+              :key="`folder ${toText(selection.path)}`"
+              :connection="connection"
+              :view="view"
+              :tree="panel?.tree ?? null"
+              :path="selection.path"
+              :tree-error="panel?.error"
+              @open="openRow"
+              @expand="panel?.expandAll(selection.path)"
+            />
+            <UiEmpty v-else :icon="KeyRound" :title="t('keys.panes.none')" :text="t('keys.empty.pane')" />
+          </div>
         </div>
-        <FolderPane
-          v-else-if="selection"
-          :key="`folder ${toText(selection.path)}`"
-          :connection="connection"
-          :view="view"
-          :tree="panel?.tree ?? null"
-          :path="selection.path"
-          :tree-error="panel?.error"
-          @open="openRow"
-          @expand="panel?.expandAll(selection.path)"
-        />
-        <UiEmpty
-          v-else
-          :icon="KeyRound"
-          :title="t('keys.panes.none')"
-          :text="t('keys.empty.pane')"
-        />
-</div></div>
         <StoreNotice :connection="connection" @dismissed="panel?.focus()" />
       </div>
     </div>

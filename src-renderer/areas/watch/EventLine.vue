@@ -106,7 +106,11 @@ function replaces(index: number): boolean {
           ><KeyText dir="ltr" :text="shortText(event.key)" one-line
         /></span>
         <span v-else-if="column === 'value'" class="cell font-mono text-xs text-ink-muted"
-          ><span v-for="(step, index) in texts.steps" :key="index" class="mr-1.5 rounded-sm border border-line px-1 font-sans text-2xs">{{ t(`values.formats.${step}`) }}</span
+          ><span
+            v-for="(step, index) in texts.steps"
+            :key="index"
+            class="mr-1.5 rounded-sm border border-line px-1 font-sans text-2xs"
+            >{{ t(`values.formats.${step}`) }}</span
           ><component
             :is="tags[piece.kind]"
             v-for="(piece, index) in value"

@@ -46,7 +46,9 @@ function stateOf({ phase, paused, gap }: WatchInfo): string {
     @close="emit('close', $event.id)"
   >
     <template #tab="{ tab }">
-      <span class="truncate" :class="tab.range.kind === 'all' ? '' : 'font-mono text-xs'">{{ nameOf(tab) }}</span>
+      <span class="truncate" :class="tab.range.kind === 'all' ? '' : 'font-mono text-xs'">{{
+        nameOf(tab)
+      }}</span>
       <span
         v-if="stateOf(tab) !== ''"
         class="text-xs"

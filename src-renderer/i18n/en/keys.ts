@@ -76,8 +76,8 @@ export default {
     use: 'Apply',
     joinChains: 'Join chains of folders',
     joinChainsHint: 'A folder that holds only one folder shares its row.',
-    byNumber: 'Sort list indices by number',
-    byNumberHint: '10 comes after 9. etcd itself puts it after 1.',
+    byNumber: 'Sort numbers by value',
+    byNumberHint: '10 comes after 2, and node-10 after node-2. etcd itself sorts by bytes.',
   },
   status: {
     loading: 'Loading keys…',

@@ -65,7 +65,8 @@ export default {
     toFolder: 'This is the folder that you chose. You can type another prefix.',
     renames: 'The keys get other names than in the file.',
     keepNames: 'Keep their names',
-    removesUnexported: 'The file is a partial export, so this also removes the keys that were left out of it.',
+    removesUnexported:
+      'The file is a partial export, so this also removes the keys that were left out of it.',
     examples: 'The first keys after the import',
     remove: 'Remove keys that the file does not have',
     removeUnder: 'Applies to all keys under {prefix}. The review lists them.',

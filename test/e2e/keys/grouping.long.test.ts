@@ -61,11 +61,11 @@ it('joins chains of folders, but none that has a value, and the arrows walk thro
 
 it("shows etcd's own order when asked to, and the folder of keys that have one name", async () => {
   await menu().click();
-  await entry('Sort list indices by number').click();
+  await entry('Sort numbers by value').click();
   await expect.poll(paths).toEqual(['a/b/c/', 'a/b/c/10/', 'a/b/c/9/', 'own/', 'shop||cart:ada']);
   await keys.row('a/b/c/9/, folder, 1 key').click();
   await keys.row('a/b/c/9/Shard').getByText('9/', { exact: true }).waitFor();
-  await chooseByKeys('Sort list indices by number');
+  await chooseByKeys('Sort numbers by value');
   await expect.poll(async () => (await paths())[1]).toBe('a/b/c/9/');
 });
 

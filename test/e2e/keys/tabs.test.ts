@@ -11,7 +11,8 @@ let home: TestHome;
 let cluster: TestCluster;
 let page: Page;
 
-const put = (pairs: Record<string, string | Buffer>) => putAll(cluster.endpoints[0] ?? '', Object.entries(pairs));
+const put = (pairs: Record<string, string | Buffer>) =>
+  putAll(cluster.endpoints[0] ?? '', Object.entries(pairs));
 const tab = (name: string) => page.getByRole('tab', { name, exact: true });
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const openTabs = () =>

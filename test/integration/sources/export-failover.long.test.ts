@@ -27,7 +27,10 @@ it('an export goes on at its revision when the leader that it reads from is kill
   const path = join(cluster.data, 'keys.jsonl');
   let killed;
   const progress = ({ done }) => void (done > 0 && (killed ??= leader.kill()));
-  await exportKeys({ source, isSelection: false, path, format: 'quorate', secrets: 'include' }, { signal, progress });
+  await exportKeys(
+    { source, isSelection: false, path, format: 'quorate', secrets: 'include' },
+    { signal, progress },
+  );
   await killed;
 
   const lines = (await readFile(path, 'utf8')).trimEnd().split('\n').slice(1, -1);

@@ -1,3 +1,4 @@
+import { asBuffer } from '../../../base/bytes/buffer';
 import { prefixOrdinals } from '../../index/live-keys';
 import { nameClass } from './name-class';
 import type { Outline } from './outline';
@@ -63,6 +64,13 @@ export class Branch {
     const { index, segments } = this.outline;
     const [key, path] = [index.view(ordinal), this.#pathBelow(ordinal)];
     return nameClass(key, this.path.length, path ? segments.nameEnd(path) : key.length);
+  }
+
+  /** The name of the child that holds this key, with its delimiter, as one character for each byte. */
+  segmentOf(ordinal: number): string {
+    const key = this.outline.index.view(ordinal);
+    const end = this.outline.segments.folderEnd(key, this.level + 1) || key.length;
+    return asBuffer(key).toString('latin1', this.path.length, end);
   }
 
   #pathBelow(ordinal: number): Uint8Array | null {

@@ -1,4 +1,5 @@
 import type { Branch } from './branch';
+import { nameOrder } from './name-order';
 import { numberOrder, type RowsBefore } from './number-order';
 import { countWhile, sums } from './sums';
 
@@ -11,7 +12,7 @@ export interface Extra {
 export interface LayoutOptions {
   /** Whether folders are open by default. */
   readonly isOpen: boolean;
-  /** Whether list indices are in number order. */
+  /** Whether numbers are ordered by value. */
   readonly byNumber: boolean;
 }
 
@@ -23,17 +24,17 @@ export interface Child {
   readonly end: number;
 }
 
-/** Children that are shown together, in etcd's order: those of one class, or all (`name` null). */
+/** Children that are shown together, in etcd's order: those of one class or stretch, or all. */
 interface Run {
-  readonly name: number | null;
+  /** Whether it has the child that begins with this key. */
+  readonly has: (ordinal: number) => boolean;
   readonly start: number;
   readonly before: RowsBefore;
 }
 
-/** Which rows below a folder belong to which child. Has no object for a child, so a wide folder opens as fast as any. */
+/** Which rows below a folder belong to which child. Has no object for a child of a wide folder, so that opens as fast as any. */
 export class Layout {
-  /** Rows below the folder. */
-  readonly length: number = 0;
+  #length = 0;
   readonly #runs: Run[] = [];
   /** Rows are read one after the other, so the next one is mostly in this child or in its neighbour. */
   #last: Child = { ordinal: 0, position: -1, start: 0, end: 0 };
@@ -48,15 +49,32 @@ export class Layout {
     // The rows of the first key include this folder and those above it.
     const all = isOpen ? [{ ordinal: first, rows: -outline.rowsDownTo(first, level) }, ...extras] : extras;
     const classes = byNumber ? numberOrder(branch, isOpen) : null;
-    const names = all.map(({ ordinal }) => classes && branch.classOf(ordinal));
-    for (const [name, plain] of classes ?? [[null, byteOrder(branch, isOpen)] as const]) {
-      const before = withExtras(
-        plain,
-        all.filter((_, at) => names[at] === name),
-      );
-      this.#runs.push({ name, start: this.length, before });
-      this.length += before(to);
+    const stretches = byNumber ? nameOrder(branch, classes !== null) : null;
+    const add = (has: Run['has'], before: RowsBefore) => {
+      this.#runs.push({ has, start: this.#length, before });
+      this.#length += before(to);
+    };
+    if (classes && !stretches) {
+      const names = all.map(({ ordinal }) => branch.classOf(ordinal));
+      for (const [name, plain] of classes) {
+        const own = all.filter((_, at) => names[at] === name);
+        add((ordinal) => branch.classOf(ordinal) === name, withExtras(plain, own));
+      }
+      return;
     }
+    const before = withExtras(byteOrder(branch, isOpen), all);
+    for (const { from, to: end } of stretches ?? [{ from: first, to }]) {
+      const skipped = before(from);
+      add(
+        (ordinal) => from <= ordinal && ordinal < end,
+        (ordinal) => before(Math.min(Math.max(ordinal, from), end)) - skipped,
+      );
+    }
+  }
+
+  /** Rows below the folder. */
+  get length(): number {
+    return this.#length;
   }
 
   /** The child that a row belongs to. */
@@ -80,8 +98,7 @@ export class Layout {
 
   /** The row of the child that begins with this key. */
   rowOf(ordinal: number): number {
-    const own = this.branch.classOf(ordinal);
-    const run = this.#runs.find(({ name }) => name === null || name === own);
+    const run = this.#runs.find(({ has }) => has(ordinal));
     return run ? run.start + run.before(ordinal) : 0;
   }
 }

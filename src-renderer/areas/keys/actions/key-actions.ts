@@ -223,6 +223,7 @@ export function useKeyActions(abilities: KeyAbilities = {}): KeyActions {
       section: 'open',
       title: () => t('schemas.open'),
       icon: FileCode,
+      applies: isFolder,
       run: ({ path }) => (keys.asking = { about: 'schemas', path: prefixOf(path, delimiters()) }),
     },
     {

@@ -80,7 +80,8 @@ const secretOptions = computed(() =>
 function fileName(): string {
   const words = `${shown.name} ${toText(source.prefix)}`.match(/[\p{L}\p{N}_]+/gu) ?? ['keys'];
   const isMasked = asksAboutSecrets.value && form.secrets === 'mask';
-  return `${words.join('-').slice(0, 60)}${isMasked ? '-masked' : ''}.${extensions[form.format]}`;
+  const isPartial = source.selection !== undefined || counted.answer.value?.isPartial;
+  return `${words.join('-').slice(0, 60)}${isPartial ? '-partial' : ''}${isMasked ? '-masked' : ''}.${extensions[form.format]}`;
 }
 
 const jobs = useJobs();

@@ -57,7 +57,9 @@ const showsFrom = computed(
 
 const isIntoFolder = computed(() => folder.length > 0 && toField.value === toText(folder));
 /** Whether whole keys would get other names than they have in the file. */
-const renames = computed(() => chosen.value !== null && !suggested.value.isConfig && fromField.value !== toField.value);
+const renames = computed(
+  () => chosen.value !== null && !suggested.value.isConfig && fromField.value !== toField.value,
+);
 
 function mistakeIn(parsed: typeof from.value): string | null {
   return parsed.ok ? null : t('keys.create.escape', { found: parsed.found, position: parsed.at + 1 });
@@ -114,7 +116,12 @@ function submit(): void {
       >
         <UiTextInput v-bind="field" :model-value="fromField" mono @update:model-value="typed.from = $event" />
       </UiField>
-      <UiField v-slot="field" :label="t('transfer.import.to')" :hint="isIntoFolder ? t('transfer.import.toFolder') : undefined" :error="mistakeIn(to)">
+      <UiField
+        v-slot="field"
+        :label="t('transfer.import.to')"
+        :hint="isIntoFolder ? t('transfer.import.toFolder') : undefined"
+        :error="mistakeIn(to)"
+      >
         <KeyInput
           v-bind="field"
           :model-value="toField"

@@ -23,7 +23,7 @@ it.each([
         common: bytes(common),
         first: [],
         skipped: 0,
-    isPartial: false,
+        isPartial: false,
       },
     },
     bytes(folder),

@@ -71,7 +71,12 @@ const others = computed(() =>
             :refusal="actions.disabledReason('new', folder)"
             @click="actions.run('new', folder)"
           />
-          <UiIconButton v-if="!shown.snapshot" :icon="Eye" :label="t('keys.folder.watch')" @click="actions.run('watch', folder)" />
+          <UiIconButton
+            v-if="!shown.snapshot"
+            :icon="Eye"
+            :label="t('keys.folder.watch')"
+            @click="actions.run('watch', folder)"
+          />
           <UiIconButton
             :icon="FolderX"
             :label="t('keys.key.removeFolder')"

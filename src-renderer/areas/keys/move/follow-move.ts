@@ -43,7 +43,8 @@ export async function followMove(
 
   const { tabs } = view;
   for (const tab of tabs.all.value) {
-    const path = tab.kind === 'key' ? (await movedKey(move, tab.path))?.key : await movedFolder(move, tab.path);
+    const path =
+      tab.kind === 'key' ? (await movedKey(move, tab.path))?.key : await movedFolder(move, tab.path);
     if (!path) continue;
     if (tabs.current.value?.id === tab.id) view.reveal(path);
     tabs.rename(tab, path);

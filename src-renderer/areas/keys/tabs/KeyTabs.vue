@@ -30,7 +30,8 @@ const keys = useKeys();
 const { tabs } = view;
 
 const pathOf = ({ path }: Tab) => withMarks(shortenedToEnd(toText(path)));
-const isEdited = ({ kind, path }: Tab) => kind === 'key' && keys.draftOf(presentOf(connection), path) !== null;
+const isEdited = ({ kind, path }: Tab) =>
+  kind === 'key' && keys.draftOf(presentOf(connection), path) !== null;
 const named = computed(() => {
   const paths = tabs.all.value.map(({ path }) => path);
   const names = tabNames(paths, view.delimiters.value);
@@ -68,8 +69,8 @@ function discard(tab: Tab): void {
 const savedBesides = (spared: Tab | null) => tabs.all.value.filter((tab) => tab !== spared && !isEdited(tab));
 
 const titled = (name: 'keep' | 'close' | 'closeOthers' | 'closeSaved') => {
-  const title = t(`keys.tabs.${name}`);
-  return { id: name, section: 'tabs', title: () => title, command: title };
+  const title = () => t(`keys.tabs.${name}`);
+  return { id: name, section: 'tabs', title, command: title };
 };
 const actions = useActions<Tab>('keys.tabs', [
   { ...titled('keep'), applies: ({ isKept }) => !isKept, run: (tab) => tabs.keep(tab) },
@@ -86,7 +87,13 @@ registerCommands((): Command[] => {
   const moving = { group, enabled: () => tabs.all.value.length > 1 };
   return [
     ...actions.commands(group, tabs.current.value),
-    { ...moving, id: 'keys.tabs.next', title: t('keys.tabs.next'), shortcut: 'Alt+PageDown', run: () => step(1) },
+    {
+      ...moving,
+      id: 'keys.tabs.next',
+      title: t('keys.tabs.next'),
+      shortcut: 'Alt+PageDown',
+      run: () => step(1),
+    },
     {
       ...moving,
       id: 'keys.tabs.previous',

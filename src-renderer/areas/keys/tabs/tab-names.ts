@@ -5,7 +5,7 @@ import { prefixOf } from '../view/paths';
 export function tabNames(paths: readonly Uint8Array[], delimiters: readonly Uint8Array[]): string[] {
   const texts = paths.map(toText);
   return paths.map((path, index) => {
-    for (let folder = path; ; ) {
+    for (let folder = path; ;) {
       folder = prefixOf(folder.subarray(0, -1), delimiters);
       const name = toText(path.subarray(folder.length));
       const ending = toText(path.subarray(Math.max(folder.length - 1, 0)));

@@ -1,7 +1,7 @@
 import type { NodeState } from '@shared/contract/nodes';
 import { enableAutoUnmount, flushPromises, mount } from '@vue/test-utils';
 import { createPinia, setActivePinia } from 'pinia';
-import { effectScope, shallowRef } from 'vue';
+import { effectScope } from 'vue';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { registerCommands } from '../../../actions/commands';
 import type { useRemotes } from '../../../connection/remotes';
@@ -9,7 +9,7 @@ import type { StorePart } from '../../../connection/store-part.fixture';
 import { sampleCluster, sampleMembers, sampleRow, unreachable, up } from '../../../members/sample';
 import { fakeEngine } from '../../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../../rpc/fake-live.fixture';
-import type { Selection } from '../view/tabs';
+import { type Selection, Tabs } from '../view/tabs';
 import KeyTreePanel from './KeyTreePanel.vue';
 import TreeFooter from './TreeFooter.vue';
 
@@ -34,7 +34,8 @@ const tree = {
 const { state } = fakeLive(fakeEngine.local.watch);
 const { state: status } = fakeLive(fakeEngine.keys.status);
 const { state: members } = fakeLive(fakeEngine.members.watch);
-const selection = shallowRef<Selection | null>(null);
+const tabs = new Tabs('tabs');
+const { selection } = tabs;
 const revealed = vi.fn(() => Promise.resolve(true));
 const plainTree = { methods: { reveal: revealed }, template: '<div></div>' };
 enableAutoUnmount(afterEach);
@@ -58,7 +59,7 @@ function show(nodes: readonly NodeState[]) {
     scope: { kind: 'all' },
     relisted: null,
   };
-  const view = { selection, select: (next: Selection | null) => (selection.value = next) } as never;
+  const view = { tabs, selection, select: (next: Selection | null) => tabs.show(next) } as never;
   return mount(KeyTreePanel, {
     props: { connection: { kind: 'local', cluster: 'c1' }, view, createRefusal: null },
     global: { stubs: { TreeToolbar: true, KeyTree: plainTree, TreeFooter: true } },

@@ -116,7 +116,9 @@ async function edit(key: string, text: string): Promise<void> {
   await flushPromises();
 }
 function button(name: RegExp): HTMLButtonElement | undefined {
-  return [...document.querySelectorAll('button')].find((each) => name.test(each.textContent.trim()));
+  return [...document.querySelectorAll<HTMLButtonElement>('button:not([role=tab])')].find((each) =>
+    name.test(each.textContent.trim()),
+  );
 }
 async function press(name: RegExp): Promise<void> {
   const found = button(name);

@@ -10,6 +10,7 @@ import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { hasInput, useCreateForms } from '../drafts/create-form';
 import { type KeptDraft, useKeptDrafts } from '../drafts/kept-drafts';
 import { usePast } from './past';
+import { tooLong } from './paths';
 import { createView, type KeysView } from './view';
 
 /** A dialog of the area, and what it is about. */
@@ -114,6 +115,7 @@ export const useKeys = defineStore('keys', () => {
       const path = text === undefined ? null : fromText(text);
       if (path?.ok !== false) to.select(path && { kind, path: path.bytes });
       to.search(parts['filter'] ?? '');
+      if (path?.ok && !tooLong(path.bytes)) to.reveal(path.bytes);
     },
   });
 

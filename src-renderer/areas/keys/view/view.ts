@@ -90,6 +90,7 @@ export function createView(id: string): KeysView {
 
   const tabs = new Tabs(`quorate.keys.tabs ${id}`);
   const revealed = shallowRef<Uint8Array | null>(null);
+  const cursor = shallowRef<Uint8Array | null>(null);
   const picks = shallowRef<Picks | null>(null);
   // A picked folder would stand for other keys than the user saw in it.
   watch(
@@ -115,7 +116,7 @@ export function createView(id: string): KeysView {
     picks,
     isPicking: ref(false),
     seen: shallowRef(null),
-    cursor: shallowRef(null),
+    cursor,
     folders,
     chooseDelimiter(text) {
       delimiter.value = text;
@@ -130,7 +131,8 @@ export function createView(id: string): KeysView {
     },
     revealed,
     reveal(path) {
-      revealed.value = path;
+      // A tree that is not shown yet opens at the cursor.
+      cursor.value = revealed.value = path;
     },
     search(text) {
       typed.value = text;

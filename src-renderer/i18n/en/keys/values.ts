@@ -24,6 +24,7 @@ export default {
     uuid: 'UUID',
     strings: 'Readable strings',
   },
+  start: { loading: 'Loading the rest…', label: 'Start of {key}' },
   decoding: 'Decoding…',
   reading: '{format}:',
   fact: {
@@ -74,7 +75,8 @@ export default {
   dropped: { title: 'You took their value, and your edit was discarded', undo: 'Undo' },
   noField: 'Nothing was saved: line {line} sets {field}, but this kind has no such field.',
   wrongField: 'Nothing was saved: line {line} has a wrong value for {field}. Expected: {expected}.',
-  needsSchema: 'To see field names and edit this value, bind a schema with “Protobuf schemas…” in its folder’s menu.',
+  needsSchema:
+    'To see field names and edit this value, bind a schema with “Protobuf schemas…” in its folder’s menu.',
   unknownFields: 'The schema lacks some fields. They are kept as they are, in base64.',
   possibly: 'Try as {format}',
   masked: 'Secrets are hidden on the screen, but not in a copy. Show them to edit the value.',
