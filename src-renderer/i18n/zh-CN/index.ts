@@ -7,8 +7,7 @@ export const units = { ms: '毫秒', s: '秒', min: '分钟', h: '小时' };
 
 export const comma = '、';
 
-const files = import.meta.glob<object>(['./*.ts', './keys/*.ts', '!./index.ts'], {
-  import: 'default',
+const files = import.meta.glob<{ default?: object }>(['./*.ts', './keys/*.ts', '!./index.ts'], {
   eager: true,
 });
 const stories = import.meta.glob<object>('../../../src-shared/story/zh-CN.ts', {
@@ -17,7 +16,7 @@ const stories = import.meta.glob<object>('../../../src-shared/story/zh-CN.ts', {
 });
 
 const groups = [
-  ...Object.entries(files).map(([path, group]) => [path.replace(/^.*\/|\.ts$/g, ''), group] as const),
+  ...Object.entries(files).map(([path, file]) => [path.replace(/^.*\/|\.ts$/g, ''), file.default] as const),
   ...Object.values(stories).map((group) => ['story', group] as const),
 ];
 
