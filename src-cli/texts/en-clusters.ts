@@ -1,5 +1,6 @@
+import { typed } from './typed';
+
 const list = (names: readonly string[]) => names.join(', ');
-const typed = (name: string) => (/^[\w.-]+$/.test(name) ? name : `'${name}'`);
 const nodes = (count: number) => (count === 1 ? '1 node' : `${count} nodes`);
 
 /** The texts of the commands for clusters. */

@@ -52,7 +52,7 @@ test('a node whose data is gone is told what can still be done', () => {
     const data = { node: 'n2', path: '/c/n2/data', others };
     return failureText({ code: 'NODE_DATA_GONE', data }).next;
   };
-  expect(next('none')).toMatch(/duplicate it/);
+  expect(next('none')).toMatch(/duplicate the cluster/);
   expect(next('few')).not.toMatch(/Replace…|duplicate/);
   expect(next('quorum')).toMatch(/choose “Replace…”/);
 });

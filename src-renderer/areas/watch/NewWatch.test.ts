@@ -82,7 +82,7 @@ it('offers to watch what is permitted of a range that is refused as a whole', as
   calls.start.mockRejectedValueOnce({ code: 'PERMISSION_DENIED', data });
   await wrapper.get('form').trigger('submit');
   await flushPromises();
-  expect(wrapper.get('form [role="alert"]').text()).toContain('only write /x');
+  expect(wrapper.get('form [role="alert"]').text()).toContain(', write /x');
   calls.start.mockResolvedValue({ watch: 'w9' });
   const offer = wrapper.findAll('button').find((each) => each.text() === 'Watch the 2 permitted ranges');
   await offer?.trigger('click');

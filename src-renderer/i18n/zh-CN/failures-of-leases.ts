@@ -19,11 +19,11 @@ export default {
     next: 'Quorate 会继续尝试。请在“集群”中检查是否有 Leader。',
   },
   LEASE_NOT_RENEWED: {
-    what: '服务器有响应，但没有续约：只剩 {seconds} s。',
+    what: '服务器有响应，但没有续约：只剩 {seconds} 秒。',
     next: '请直接连接成员。启用认证时，etcd 的 gRPC 代理不会续约。',
   },
   LEASE_RENEWED_TOO_LATE: {
-    what: '连续 {seconds} s 未能续约，TTL 为 {ttl} s 的租约已过期，其键已被删除。',
+    what: '连续 {seconds} 秒未能续约，TTL 为 {ttl} 秒的租约已过期，其键已被删除。',
     next: '请创建新租约，并重新写入这些键。',
   },
   LEASE_SEARCH_TOO_WIDE: {

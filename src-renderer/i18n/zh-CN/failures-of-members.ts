@@ -31,7 +31,7 @@ export default {
     next: '请修正，或选择“包含”按原文搜索。',
   },
   REGEX_TOO_SLOW: {
-    what: '匹配耗时过长，已在 {seconds} s 后停止。',
+    what: '匹配耗时过长，已在 {seconds} 秒后停止。',
     next: '请避免 (a+)+ 这样的嵌套重复，并去掉开头的 .*。',
   },
   SCAN_COMPACTED: {

@@ -54,8 +54,8 @@ export default {
     nextFile: '请改为输入文件路径。',
   },
   ELECTION_TIMEOUT_TOO_SHORT: {
-    what: '选举超时 {electionMs} ms 太短：etcd 要求它至少是心跳间隔（{heartbeatMs} ms）的五倍。',
-    next: '请设为 {minimumMs} ms 或以上，或缩短心跳间隔。',
+    what: '选举超时 {electionMs} 毫秒太短：etcd 要求它至少是心跳间隔（{heartbeatMs} 毫秒）的五倍。',
+    next: '请设为 {minimumMs} 毫秒或以上，或缩短心跳间隔。',
   },
   FLAG_REFUSED: {
     what: '参数 {flag} 由 Quorate 自行设置，或会导致 Quorate 无法管理节点。',
@@ -167,7 +167,7 @@ export default {
     next: '再次操作前，请先确认当前的数据。',
   },
   DEADLINE_EXCEEDED: {
-    what: '{endpoint} 未在 {afterMs} ms 内响应。',
+    what: '{endpoint} 未在 {afterMs} 毫秒内响应。',
     next: '该成员可能已暂停、过载或没有 Leader。实时视图会自动重试，操作不会。',
   },
   ETCD_ERROR: {

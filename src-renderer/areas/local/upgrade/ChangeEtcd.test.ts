@@ -259,7 +259,7 @@ describe('the same dialog for a running cluster', () => {
 
   it('refuses while a node is down', async () => {
     const wrapper = await chosen(newer, up, { kind: 'stopped' }, up);
-    expect(wrapper.text()).toContain('n2 does not serve');
+    expect(wrapper.text()).toContain('n2 is down');
     expect(wrapper.get('button[type=submit]').attributes('disabled')).toBeDefined();
   });
 });

@@ -1,0 +1,102 @@
+import type { Translation } from '@shared/language';
+import type en from '../en/metrics';
+
+export default {
+  title: '指标',
+  show: '显示指标',
+  reading: '正在读取各成员的指标…',
+  range: '时间范围',
+  minutes: '{count} 分钟',
+  pace: '每 {every}采集一次。结论最多涵盖最近 {span}。',
+  latest: '最新数据',
+  figuresAt: '{time} 的数据',
+  noFigure: '暂无样本',
+  perSecond: '{count}/s',
+  percent: '{count}%',
+  above: '超过 {value}',
+  failed: '失败 {value}',
+  quota: '配额 {value}',
+  limit: {
+    advised: '建议值 {value}',
+    warning: '警告 {value}',
+    critical: '严重 {value}',
+  },
+  chart: {
+    logSync: { title: '日志落盘', about: '99 分位' },
+    commit: { title: '提交', about: '99 分位' },
+    peerRoundTrip: { title: '节点间往返时间', about: '99 分位，最慢的对等节点' },
+    proposals: { title: '提案', about: '已提交；虚线为失败' },
+    requests: { title: '请求', about: '不含流式请求；虚线为失败' },
+    watchers: { title: 'Watcher', about: '虚线为慢 Watcher' },
+    size: { title: '数据库大小', about: '虚线为实际使用' },
+    memory: { title: '内存', about: '常驻内存' },
+    cpu: { title: 'CPU', about: '100% 为一个核心' },
+  },
+  both: {
+    proposals: '{first}，失败 {second}',
+    requests: '{first}，失败 {second}',
+    watchers: '{first}，慢 {second}',
+    size: '{first}，使用 {second}',
+  },
+  verdict: {
+    unreported: '目前没有成员上报此指标。',
+    noQuota: '目前没有成员上报配额。',
+    'no-peers': '单个成员没有对等节点。',
+    few: '样本不足，无法判断：已有 {samples} 个，需要 {needed} 个。',
+    waiting: '样本不足，暂时无法判断。',
+    unjudged: '未评估：{members}。',
+    disk: {
+      ok: '速度正常。最慢的 {member} 为 {value}，未超过建议值 {limit}。',
+      advised: '{member} 的磁盘耗时 {value}，etcd 建议低于 {limit}。',
+      over: '{member} 的磁盘太慢：{value}，超过了上限 {limit}。',
+    },
+    peerRoundTrip: {
+      ok: '速度正常。最慢的 {member} 为 {value}，未超过上限 {limit}。',
+      over: '{member} 的网络太慢：{value}，超过了上限 {limit}。',
+    },
+    proposals: {
+      zero: '没有提案失败。',
+      ok: '{member} 的提案失败速率为 {value}，未超过上限 {limit}。',
+      over: '{member} 上失败的提案过多：{value}，超过了上限 {limit}。',
+    },
+    requests: {
+      zero: '没有请求失败。',
+      ok: '{member} 上有 {value} 的请求失败，未超过上限 {limit}。',
+      over: '{member} 上失败的请求过多：{value}，超过了上限 {limit}。',
+    },
+    watchers: {
+      ok: '没有 Watcher 落后。',
+      over: '部分 Watcher 落后：{member} 上有 {value} 个。',
+    },
+    size: {
+      ok: '空间充足。用量最高的 {member} 已用配额的 {value}。',
+      over: '{member} 已用配额的 {value}。请在“存储”中释放空间。',
+      full: '{member} 已满，用量为配额的 {value}。在“存储”中释放空间之前，etcd 会拒绝写入。',
+    },
+    memory: '{member} 占用最多：{value}。etcd 对此没有限制。',
+    cpu: '{member} 的平均占用最高：{value}。下方为最新数据。etcd 对此没有限制。',
+  },
+  marks: {
+    title: '选举和故障',
+    won: '{node} 赢得选举',
+    happened: '{node} {what}',
+    none: '这段时间内没有。',
+  },
+  missing: {
+    all: '暂无指标',
+    some: '没有来自 {members} 的指标',
+    line: '{members}：{why}',
+    remote:
+      '请确认每个成员都在运行，且此连接包含其端点。如果设置了 --listen-metrics-urls，请在“高级”中添加这些地址。kubeadm、k3s 和 RKE2 使用 http://127.0.0.1:2381，可通过 SSH 访问。',
+    local: '节点恢复响应后，图表会继续更新。',
+    edit: '编辑连接…',
+  },
+  problem: {
+    status: '{address}/metrics 返回 HTTP 状态码 {status}。',
+    'not-metrics': '{address} 提供的不是 etcd 成员的指标。',
+    'other-member': '{address} 提供的是另一个成员的指标。',
+    'no-address': '此连接没有指向它的端点或指标地址。',
+    stopped: '节点未运行。',
+    divided: '这些端点指向不同的集群。',
+  },
+} satisfies Translation<typeof en>;
