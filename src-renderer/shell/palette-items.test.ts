@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../actions/commands';
+import { matchItems } from '../ui/overlays/palette';
 import { paletteItems, recentCommands, remember } from './palette-items';
 
 const command = (id: string, why: string | null = null): Command => ({
@@ -40,4 +41,14 @@ it('the Cluster area begins with what can be done to the cluster, not with its t
 it('the last five choices are remembered, each once', () => {
   for (const id of ['a', 'b', 'c', 'a', 'd', 'e', 'f']) remember(id);
   expect(recentCommands()).toEqual(['f', 'e', 'd', 'a', 'c']);
+});
+
+it.each([
+  ['backup', ['backups.backUp']],
+  ['version', ['local.etcd']],
+  ['network partition', ['local.split', 'node.n1.cutOff']],
+])('“%s” finds commands whose titles have other words', (typed, found) => {
+  const commands = ['backups.backUp', 'local.etcd', 'local.split', 'node.n1.cutOff'].map((id) => ({ ...command(id), title: '' }));
+  const items = paletteItems(commands, { area: 'keys', recent: [] });
+  expect(matchItems(items, typed).map(({ id }) => id)).toEqual(found);
 });

@@ -2,6 +2,7 @@ import type { Command } from '../actions/commands';
 import { shortcutText } from '../actions/shortcut';
 import { preferences } from '../settings/preferences';
 import type { PaletteItem } from '../ui/overlays/palette';
+import { wordsFor } from './command-words';
 
 const STORED = 'quorate.recentCommands';
 /** Commands that are remembered. */
@@ -33,7 +34,8 @@ export function paletteItems(
   const items = commands.map(({ id, title, group, shortcut, searchOnly, disabledReason }): PaletteItem => {
     const why = disabledReason?.() ?? null;
     const keys = shortcut === undefined ? undefined : shortcutText(shortcut);
-    return { id, title, group, shortcut: keys, searchOnly, disabledReason: why };
+    const keywords = wordsFor(id).join(' ');
+    return { id, title, group, keywords, shortcut: keys, searchOnly, disabledReason: why };
   });
   const rank = ({ id, disabledReason }: PaletteItem) => {
     if (disabledReason) return MAX_RECENT + MAX_PARTS + 1;
