@@ -1,6 +1,8 @@
 import type { AreaName } from '@shared/contract/contract';
+import * as v from 'valibot';
 import { ref, watch, type Ref } from 'vue';
 import { preferences } from '../settings/preferences';
+import { keptOverReload } from './kept';
 
 /** Names a panel of the dock by its area. */
 export type PanelId = AreaName;
@@ -43,8 +45,8 @@ function makeDock(): DockState {
   const before = stored();
   const open = ref(before.open);
   const height = ref(before.height);
-  const panel = ref<PanelId>('logs');
-  const logNode = ref<string | null>(null);
+  const panel = keptOverReload('dock', v.custom<PanelId>((id) => typeof id === 'string'), 'logs');
+  const logNode = keptOverReload('dock.log', v.nullable(v.string()), null);
   const asked = ref(0);
   function show(id: PanelId): void {
     panel.value = id;
@@ -70,7 +72,7 @@ function makeDock(): DockState {
 
 let dock: DockState | null = null;
 
-/** The window's only dock. Its height and open state are saved in the preferences. */
+/** The window's only dock. Its height and open state are saved in the preferences, and its panel survives a reload. */
 export function useDock(): DockState {
   dock ??= makeDock();
   return dock;

@@ -1,11 +1,13 @@
 import { KEY_ITEM } from '@shared/session-key';
+import * as v from 'valibot';
 import { readonly, ref, watch } from 'vue';
+import { keptOverReload } from './kept';
 import { openArea, shownArea } from './shown-area';
 
 /** Whether the window was opened by the audience URL. It then only presents; the engine refuses all else. */
 export const isAudience = sessionStorage.getItem(KEY_ITEM) !== null;
 
-const presenting = ref(isAudience);
+const presenting = isAudience ? ref(true) : keptOverReload('presenting', v.boolean(), false);
 watch(shownArea, (area) => {
   if (area !== 'members') stopPresenting();
 });

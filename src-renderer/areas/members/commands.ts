@@ -14,9 +14,11 @@ export function registerMemberCommands(): void {
   provideClusterTabPlace();
   // The stage needs a cluster, and has no dock.
   const hasCluster = () => connection.ref !== null && !connection.snapshot;
-  watch(hasCluster, (has) => {
-    if (!has) stopPresenting();
-  });
+  watch(
+    () => connection.ready && !hasCluster(),
+    (hasNone) => hasNone && stopPresenting(),
+    { immediate: true },
+  );
   watch(useDock().asked, stopPresenting);
 
   registerCommands((): readonly Command[] => {
