@@ -27,8 +27,9 @@ const folder = () => join(home.data, 'backups');
 async function backUp(): Promise<void> {
   await new ClusterView(app.page).choose('Back up…');
   await press('Back up');
-  await dialog().getByText('Its SHA-256 is verified.').waitFor();
-  await press('Show backups');
+  await dialog().waitFor({ state: 'detached' });
+  await app.page.getByText('Its SHA-256 is verified.', { exact: true }).waitFor();
+  await app.page.getByRole('button', { name: 'Show backups' }).click();
 }
 
 async function chooseForBackup(entry: string, within = section()): Promise<void> {

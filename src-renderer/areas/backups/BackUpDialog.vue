@@ -17,12 +17,11 @@ import UiRadios from '../../ui/form/UiRadios.vue';
 import UiSwitch from '../../ui/form/UiSwitch.vue';
 import { showToast } from '../../ui/overlays/toast';
 import UiDialog from '../../ui/overlays/UiDialog.vue';
-import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import BackupContents from './BackupContents.vue';
 import { useBackups } from './store';
 
-/** Takes a backup, and shows its job. The job goes on when the dialog is closed. */
+/** Takes a backup, and shows its job until a toast says that it is done. The job goes on when the dialog is closed. */
 const { connection } = defineProps<{ connection: ConnectionRef }>();
 const emit = defineEmits<{ close: [] }>();
 const backups = useBackups();
@@ -40,10 +39,8 @@ const wantsDownload = ref(false);
 
 const jobId = ref<string | null>(null);
 const job = computed(() => jobs.find(jobId.value));
-const isRunning = computed(() => job.value?.status.state === 'running');
-const result = computed(() =>
-  job.value?.kind === 'backUp' && job.value.status.state === 'done' ? job.value.status.result : null,
-);
+/** A job that is done closes the dialog. */
+const isRunning = computed(() => job.value?.status.state === 'running' || job.value?.status.state === 'done');
 
 /** The system's dialog asks before it names a file that exists. */
 async function chooseTarget(): Promise<BackupTarget | null> {
@@ -57,9 +54,14 @@ async function deliver(id: string, downloads: boolean): Promise<void> {
   if (ended.status.state !== 'done') return;
   const { backup, state } = ended.status.result;
   if (downloads) await backups.download(backup);
-  if (!isClosed()) return;
-  if (state === 'current') showToast({ tone: 'ok', title: titleOf(ended) });
-  else showToast({ tone: 'warn', title: titleOf(ended), text: t('backups.unconfirmedText') });
+  showToast({
+    tone: state === 'current' ? 'ok' : 'warn',
+    title: titleOf(ended),
+    text: t(state === 'current' ? 'backups.dialog.verified' : 'backups.unconfirmedText'),
+    stays: state !== 'current',
+    action: { label: t('backups.dialog.show'), run: showList },
+  });
+  if (!isClosed()) emit('close');
 }
 
 const start = () =>
@@ -74,7 +76,6 @@ const start = () =>
 function showList(): void {
   showConnection(connection);
   backups.show();
-  emit('close');
 }
 </script>
 
@@ -88,7 +89,7 @@ function showList(): void {
     <div class="flex flex-col gap-3">
       <ClusterLine :connection="connection" />
       <BackupContents :connection="connection" />
-      <template v-if="!isRunning && !result">
+      <template v-if="!isRunning">
         <UiRadios
           v-if="engineInfo?.canPickFiles"
           v-model="where"
@@ -99,28 +100,13 @@ function showList(): void {
         <p v-else class="wrap-anywhere">{{ t('backups.dialog.savedIn', { folder: backups.folder }) }}</p>
         <UiSwitch v-if="isInBrowser" v-model="wantsDownload" :label="t('backups.dialog.download')" />
       </template>
-      <UiBanner
-        v-if="job && result"
-        class="wrap-anywhere"
-        :tone="result.state === 'current' ? 'ok' : 'warn'"
-        :title="titleOf(job)"
-        :text="result.state === 'current' ? t('backups.dialog.verified') : t('backups.unconfirmedText')"
-      />
-      <JobProgress v-else-if="job" :job="job" />
+      <JobProgress v-if="job" :job="job" />
       <UiFailure v-if="error !== null" :error="error" />
     </div>
     <template #footer>
       <UiButton @click="emit('close')">{{ job ? t('ui.close') : t('ui.cancel') }}</UiButton>
-      <UiButton v-if="result && isInBrowser" @click="backups.download(result.backup)">
-        {{ t('backups.action.download') }}
-      </UiButton>
-      <UiButton
-        variant="primary"
-        :busy="busy || isRunning"
-        in-background
-        @click="result ? showList() : start()"
-      >
-        {{ result ? t('backups.dialog.show') : t('backups.dialog.submit') }}
+      <UiButton variant="primary" :busy="busy || isRunning" in-background @click="start">
+        {{ t('backups.dialog.submit') }}
       </UiButton>
     </template>
   </UiDialog>
