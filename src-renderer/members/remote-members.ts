@@ -1,4 +1,5 @@
 import type { ListedMember, MemberRow, MembersReport } from '@shared/contract/members';
+import { compareTexts } from '../words/format';
 import { isUnasked, type MemberView } from './nodes';
 
 /** A member of a remote cluster, with all endpoints of the connection that lead to it. */
@@ -11,9 +12,11 @@ export interface RemoteMember extends MemberView {
   readonly listed: ListedMember | null;
 }
 
+/** By name, whichever of them the connection has endpoints for. */
 export function viewRemoteMembers(report: MembersReport | null): readonly RemoteMember[] {
   if (!report) return [];
-  return report.health.members.map((member) => {
+  const members = report.health.members.toSorted((a, b) => compareTexts(a.name, b.name));
+  return members.map((member) => {
     const { id, name, endpoint, behind } = member;
     const row = isUnasked(member) ? undefined : report.rows.find((each) => each.endpoint === endpoint);
     return {

@@ -103,9 +103,9 @@ function show(connection: RemoteConnection | null, signsIn = false) {
 describe('the dialog of a connection', () => {
   it('keeps the round trip in view while it is typed, and says when it is wrong', async () => {
     const { field, button, alerts } = show({ ...staging, roundTripMs: 5000 });
-    await field('Slowest round trip').setValue('2000');
+    await field('Timeout').setValue('2000');
     expect(button('Advanced')?.attributes('aria-expanded')).toBe('true');
-    await field('Slowest round trip').setValue('2s');
+    await field('Timeout').setValue('2s');
     await button('Test')?.trigger('click');
     expect(alerts()).toEqual([expect.stringContaining('Type a whole number')]);
   });

@@ -77,6 +77,7 @@ async function copyUrl(): Promise<void> {
         <MemberRing
           v-else-if="parts.members.length <= MAX_RING_NODES"
           class="flex-3 text-base"
+          scale="hall"
           v-bind="controls"
           :members="parts.members"
           :chosen="isAudience ? null : (parts.chosen?.id ?? null)"

@@ -17,14 +17,13 @@ import UiContextMenu from '../../ui/overlays/UiContextMenu.vue';
 import type { ClusterKind, LinkWords, NewElection } from '../../members/cluster-kind';
 import { stateWord, type MemberView } from '../../members/nodes';
 import type { Vacancy } from '@shared/contract/health';
-import { figuresHintOf, figuresOf, termOf } from './card-figures';
-import { layoutRing, nextNode, roomNeeded, type Point } from './ring';
+import { layoutRing, nextNode, roomNeeded, type Point, type RingScale } from './ring';
 import { useRingDrag } from './ring-drag';
 import RingBackdrop from './RingBackdrop.vue';
 import RingCard from './RingCard.vue';
 
 /** The members as a ring: who leads, who follows, who is down. The user chooses one by click or arrow keys. */
-const { members, chosen, label, vacancy, elected, toolbar, menuOf, linkTrouble, draw } = defineProps<{
+const { members, chosen, label, vacancy, elected, toolbar, menuOf, linkTrouble, draw, scale = 'desk' } = defineProps<{
   members: readonly MemberView[];
   /** ID of the member whose details are open. */
   chosen: string | null;
@@ -41,6 +40,7 @@ const { members, chosen, label, vacancy, elected, toolbar, menuOf, linkTrouble, 
   linkTrouble: (from: string, to: string) => LinkWords | null;
   /** See `ClusterKind`. */
   draw: ReturnType<ClusterKind['use']>['draw']['value'];
+  scale?: RingScale;
 }>();
 const emit = defineEmits<{ choose: [id: string] }>();
 
@@ -52,10 +52,9 @@ const listId = useId();
 const size = useElementSize(frame);
 /** Computed separately, so that the ring is not laid out again whenever a member's status changes. */
 const count = computed(() => members.length);
-const layout = computed(() => layoutRing(count.value, size.value));
+const layout = computed(() => layoutRing(count.value, size.value, scale));
 /** The least height that its smallest cards fit into. Pixels. */
 const wanted = computed(() => Math.max(MIN_SIZE, roomNeeded(count.value, size.value.width).height));
-const term = computed(() => termOf(members));
 
 const drag = useRingDrag(
   () => layout.value,
@@ -94,7 +93,7 @@ const cutFrom = ({ name, isCutOff }: MemberView) =>
   );
 
 /** A card with less width has room for one button beside its name. Pixels. */
-const ROOMY = 240;
+const ROOMY = 200;
 /** The pointer needs a moment to move from a card to the toolbar at its edge. Milliseconds. */
 const LINGER_MS = 120;
 const hovered = ref<string | null>(null);
@@ -180,7 +179,7 @@ function nameOf({ name, node, role, term }: MemberView): string {
 </script>
 
 <template>
-  <div class="relative min-w-0" :style="{ minHeight: `${wanted}px` }">
+  <div class="relative min-w-0" :class="scale" :style="{ minHeight: `${wanted}px` }">
     <div
       ref="frame"
       class="absolute inset-0"
@@ -235,8 +234,8 @@ function nameOf({ name, node, role, term }: MemberView): string {
                 :view="view"
                 :size="layout.card"
                 :chosen="view.id === chosen && !isPresenting"
-                :figures="figuresOf(view, members)"
-                :figures-hint="figuresHintOf(view, term)"
+                :members="members"
+                :scale="scale"
                 :cut-from="cutFrom(view)"
               />
             </li>
@@ -270,3 +269,14 @@ function nameOf({ name, node, role, term }: MemberView): string {
     </div>
   </div>
 </template>
+
+<style scoped>
+/* The parts of the ring take their stroke from here. */
+.desk {
+  --ring-stroke: 1px;
+  background: radial-gradient(color-mix(in srgb, var(--line-strong) 60%, transparent) 0.8px, transparent 1.2px) center / 20px 20px;
+}
+.hall {
+  --ring-stroke: 2px;
+}
+</style>

@@ -64,7 +64,7 @@ function arrivalOf({ via, to }: Link): number {
     <g v-for="link in links" :key="link.key" class="link" :class="link.live ? 'live' : 'dead'">
       <path class="line transition-[stroke,opacity] duration-300" :d="link.path" />
       <template v-if="link.live">
-        <path class="arrow" d="M-10,-6 L0,0 L-10,6 Z" :transform="link.end" />
+        <path class="arrow" d="M-9,-4.5 L1,0 L-9,4.5 Z" :transform="link.end" />
         <path v-if="link.applied" :key="link.applied" class="pulse" :d="link.path" pathLength="100" />
       </template>
       <text
@@ -96,17 +96,19 @@ function arrivalOf({ via, to }: Link): number {
 .line,
 .pulse {
   fill: none;
-  stroke-width: 3;
+  stroke-width: calc(1.5 * var(--ring-stroke));
 }
 .live .line {
   stroke: var(--leader-line);
 }
 .arrow {
   fill: var(--leader-line);
+  stroke: var(--leader-line);
+  stroke-width: calc(2 * var(--ring-stroke) - 2px);
 }
 .dead .line {
   stroke: var(--stroke);
-  stroke-dasharray: 3 7;
+  stroke-dasharray: 3 5;
 }
 .trouble {
   fill: var(--cutoff);
@@ -124,7 +126,7 @@ function arrivalOf({ via, to }: Link): number {
 /* A short stretch of the link that travels from the leader to the member, once. */
 .pulse {
   stroke: var(--leader-fill);
-  stroke-width: 7;
+  stroke-width: calc(4 * var(--ring-stroke));
   stroke-linecap: round;
   stroke-dasharray: 6 200;
   stroke-dashoffset: -110;

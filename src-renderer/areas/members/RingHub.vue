@@ -38,7 +38,7 @@ const hint = computed(() =>
 );
 
 const tones = {
-  calm: { ring: 'stroke-stroke', below: '' },
+  calm: { ring: 'stroke-line-strong', below: '' },
   leader: { ring: 'stroke-leader-line', below: 'fill-ink-muted' },
   candidate: { ring: 'stroke-candidate', below: 'fill-candidate' },
   danger: { ring: 'stroke-danger', below: 'fill-danger' },
@@ -56,7 +56,6 @@ const large = computed(() =>
       class="fill-surface transition-[stroke] duration-300"
       :class="tones[lines.tone].ring"
       :r="radius"
-      stroke-width="2"
     />
     <g :transform="`translate(0 ${lines.below === null ? small * 0.6 : 0})`">
       <text class="fill-ink-muted" :font-size="small" :y="-large * 0.36 - small * 0.45">{{
@@ -77,6 +76,9 @@ const large = computed(() =>
 </template>
 
 <style scoped>
+circle {
+  stroke-width: var(--ring-stroke);
+}
 @media (forced-colors: active) {
   circle {
     fill: Canvas;

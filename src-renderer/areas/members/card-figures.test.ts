@@ -12,7 +12,7 @@ import {
   up,
   sampleViews,
 } from '../../members/sample';
-import { figuresOf, headlineOf } from './card-figures';
+import { figuresOf, headlineOf, statsOf } from './card-figures';
 
 /** What the cards of n1, the leader, and of n2 say. */
 function cards(state: NodeState, status: Partial<MemberStatus>, trail = sampleTrail): readonly string[] {
@@ -75,4 +75,15 @@ describe('a card says of', () => {
     const views = sampleViews(sampleCluster(), { ...sampleMembers(), leader: null }, sampleTrail);
     expect(views.map((view) => figuresOf(view, views).join(''))[1]).toBe('index 1,204');
   });
+});
+
+it('a card has its lag, size and latency, and no latency for a node that is down', () => {
+  const behind = sampleStatus(2, { raftIndex: '1192' });
+  const rows = [sampleRow(0), sampleRow(1), sampleRow(2, { status: behind, ...unreachable })];
+  const views = sampleViews(sampleCluster([up, up, killed]), sampleMembers(rows), sampleTrail);
+  expect(views.map((view) => statsOf(view, views).map(({ label, value }) => `${label} ${value}`))).toEqual([
+    ['Index 1,204', 'Size 20 KiB', expect.stringMatching(/^Latency [\d.]+ ms$/)],
+    ['Lag in sync', 'Size 20 KiB', expect.stringMatching(/^Latency [\d.]+ ms$/)],
+    ['Lag 12 behind', 'Size 20 KiB', 'Latency –'],
+  ]);
 });

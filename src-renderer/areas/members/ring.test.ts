@@ -26,9 +26,11 @@ function distance(point: Point, node: Point, card: Size): number {
   );
 }
 
-describe.each(areas)('a ring in $width x $height', (area) => {
+const rings = areas.flatMap((area) => (['desk', 'hall'] as const).map((scale) => ({ area, scale })));
+
+describe.each(rings)('a ring for a $scale in $area.width x $area.height', ({ area, scale }) => {
   it.each(counts)('of %d nodes keeps its cards apart, off the hub and in view', (count) => {
-    const { nodes, card, hub, area: taken } = layoutRing(count, area);
+    const { nodes, card, hub, area: taken } = layoutRing(count, area, scale);
     expect(taken).toEqual(area);
     expect(nodes).toHaveLength(count);
     nodes.forEach((a, index) => {
@@ -47,7 +49,7 @@ describe.each(areas)('a ring in $width x $height', (area) => {
   it.each(counts)(
     'of %d nodes has text of 12 pixels or more, in cards as high as their three lines',
     (count) => {
-      const { card } = layoutRing(count, area);
+      const { card } = layoutRing(count, area, scale);
       expect(card.text).toBeGreaterThanOrEqual(12);
       expect(card.name).toBeGreaterThan(card.text);
       expect(1.15 * (card.name + 2 * card.text)).toBeLessThanOrEqual(card.height - 6);
@@ -55,7 +57,7 @@ describe.each(areas)('a ring in $width x $height', (area) => {
   );
 
   it.each(counts)('of %d nodes shows every link, whoever leads', (count) => {
-    const layout = layoutRing(count, area);
+    const layout = layoutRing(count, area, scale);
     const pairs = layout.nodes.flatMap((_, from) =>
       layout.nodes.flatMap((_, to) => (from === to ? [] : [{ from, to }])),
     );
@@ -73,7 +75,7 @@ describe.each(areas)('a ring in $width x $height', (area) => {
   });
 
   it.each([0, 1, 2])('of three nodes leads the link from node %d around the hub', (from) => {
-    const layout = layoutRing(3, area);
+    const layout = layoutRing(3, area, scale);
     const link = linkBetween(layout, from, (from + 1) % 3);
     const points = link ? Array.from({ length: 30 }, (_, index) => pointOn(link, index / 29)) : [];
     const nearest = Math.min(...points.map(({ x, y }) => Math.hypot(x - layout.hub.x, y - layout.hub.y)));
@@ -84,7 +86,7 @@ describe.each(areas)('a ring in $width x $height', (area) => {
 
 describe('a ring', () => {
   it('begins at the top left and goes clockwise', () => {
-    const { nodes, middle } = layoutRing(5, { width: 900, height: 500 });
+    const { nodes, middle } = layoutRing(5, { width: 900, height: 500 }, 'hall');
     const sides = nodes.map(({ x, y }) => [Math.sign(x - middle.x), Math.sign(y - middle.y)]);
     expect(sides).toEqual([
       [0, -1],
@@ -96,26 +98,30 @@ describe('a ring', () => {
   });
 
   it('of one node is that node in the middle', () => {
-    expect(layoutRing(1, { width: 600, height: 300 }).nodes).toEqual([{ x: 300, y: 150 }]);
+    expect(layoutRing(1, { width: 600, height: 300 }, 'hall').nodes).toEqual([{ x: 300, y: 150 }]);
   });
 
   it('of two nodes has them side by side, in order', () => {
-    const { nodes } = layoutRing(2, { width: 900, height: 300 });
+    const { nodes } = layoutRing(2, { width: 900, height: 300 }, 'hall');
     expect(nodes.map(({ y }) => y)).toEqual([150, 150]);
     expect(nodes[0]?.x).toBeLessThan(nodes[1]?.x ?? 0);
   });
 
   it('has cards that grow with the room, up to a size for the last row of a hall', () => {
     const widths = [200, 260, 320, 380, 440, 500].map(
-      (height) => layoutRing(3, { width: 1.8 * height, height }).card.width,
+      (height) => layoutRing(3, { width: 1.8 * height, height }, 'hall').card.width,
     );
     widths.slice(1).forEach((width, index) => expect(width).toBeGreaterThan(widths[index] ?? 0));
-    const { card } = layoutRing(3, { width: 1900, height: 950 });
+    const { card } = layoutRing(3, { width: 1900, height: 950 }, 'hall');
     expect(card).toMatchObject({ width: 480, height: 190, name: 40 });
   });
 
+  it.each([1, 3, 9])('of %d nodes has compact cards at a desk, however large the window is', (count) => {
+    expect(layoutRing(count, { width: 1900, height: 950 }, 'desk').card).toMatchObject({ width: 252, height: 100 });
+  });
+
   it('takes more than the area where the smallest cards do not fit, so that the caller scrolls', () => {
-    const { area } = layoutRing(9, { width: 300, height: 150 });
+    const { area } = layoutRing(9, { width: 300, height: 150 }, 'hall');
     expect(area.width).toBeGreaterThanOrEqual(300);
     expect(area.height).toBeGreaterThan(150);
   });
@@ -129,7 +135,7 @@ describe('a ring', () => {
 
 describe('a link', () => {
   it('is straight from edge to edge, with air where it ends', () => {
-    const layout = layoutRing(2, { width: 900, height: 300 });
+    const layout = layoutRing(2, { width: 900, height: 300 }, 'hall');
     const [left, right] = layout.nodes;
     const half = layout.card.width / 2;
     const link = linkBetween(layout, 0, 1);
@@ -139,7 +145,7 @@ describe('a link', () => {
   });
 
   it('bends around a card in its way', () => {
-    const layout = layoutRing(9, { width: 892, height: 470 });
+    const layout = layoutRing(9, { width: 892, height: 470 }, 'hall');
     const [first, second, third] = layout.nodes;
     expect([second?.y, third?.y]).toEqual([first?.y, first?.y]);
     const link = linkBetween(layout, 0, 2);

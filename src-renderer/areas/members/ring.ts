@@ -35,15 +35,21 @@ export interface RingLayout {
 
 /** Readable at arm's length, with a name, a role and an index. */
 const SMALLEST: CardSize = { width: 122, height: 50, name: 14, text: 12, disc: 26, hub: 40, gap: 18 };
-/** Readable from the last row of a hall. */
-const LARGEST: CardSize = { width: 480, height: 190, name: 40, text: 27, disc: 108, hub: 104, gap: 44 };
-/** Number of sizes between them: a step is about 3 pixels of width, so no change of size is seen as a jump. */
+/** Whom a ring is for: somebody at a desk, or the audience in a hall. */
+export type RingScale = 'desk' | 'hall';
+const LARGEST: Readonly<Record<RingScale, CardSize>> = {
+  desk: { width: 252, height: 100, name: 15, text: 12, disc: 32, hub: 46, gap: 30 },
+  hall: { width: 480, height: 190, name: 40, text: 27, disc: 108, hub: 104, gap: 44 },
+};
+/** From this width on, a card at a desk shows lag, size and latency. */
+export const WITH_FIGURES = 216;
+/** Number of sizes between the smallest and the largest: a step is at most 3 pixels of width, so no change of size is seen as a jump. */
 const STEPS = 120;
 
 /** The card between the smallest (`share` 0) and the largest (1). */
-function cardOf(share: number): CardSize {
+function cardOf(share: number, largest: CardSize): CardSize {
   const between = (measure: keyof CardSize) =>
-    SMALLEST[measure] + share * (LARGEST[measure] - SMALLEST[measure]);
+    SMALLEST[measure] + share * (largest[measure] - SMALLEST[measure]);
   return {
     width: between('width'),
     height: between('height'),
@@ -61,16 +67,22 @@ const MARGIN = 14;
 const HUB_AIR = 6;
 /** How much wider than high a ring may be before it looks like a row. */
 const WIDEST = 2.4;
+const ANY_REACH: Point = { x: Infinity, y: Infinity };
 
 /**
  * Lays out `count` nodes (1 to 9) in `area`, with the largest cards that touch neither each other nor the
  * hub. If the area is too small for the smallest cards, the layout is larger than the area, and the caller
  * scrolls.
  */
-export function layoutRing(count: number, area: Size): RingLayout {
+export function layoutRing(count: number, area: Size, scale: RingScale): RingLayout {
+  // At a desk, the cards stay together in a large window.
+  const reach = scale === 'desk' ? { x: Math.max(270, 60 * count), y: 150 } : ANY_REACH;
   for (let step = STEPS; step >= 0; step--) {
-    const layout = place(count, area, cardOf(step / STEPS));
-    if (fits(layout)) return layout;
+    const layout = place(count, area, cardOf(step / STEPS, LARGEST[scale]), reach);
+    if (!fits(layout)) continue;
+    // A low window is often wide enough for the figures.
+    const wide = place(count, area, { ...layout.card, width: Math.max(layout.card.width, WITH_FIGURES) }, reach);
+    return scale === 'desk' && fits(wide) ? wide : layout;
   }
   const room = roomNeeded(count, area.width);
   return place(
@@ -92,10 +104,11 @@ export function roomNeeded(count: number, width: number): Size {
   return width > 2000 ? { width, height: TALLEST } : roomNeeded(count, width + 2 * STEP);
 }
 
-function place(count: number, area: Size, card: CardSize): RingLayout {
+/** `reach`: how far from the middle the centres of the cards may be. */
+function place(count: number, area: Size, card: CardSize, reach = ANY_REACH): RingLayout {
   const room = {
-    x: Math.max(0, area.width - card.width - 2 * MARGIN) / 2,
-    y: Math.max(0, area.height - card.height - 2 * MARGIN) / 2,
+    x: Math.min(reach.x, Math.max(0, area.width - card.width - 2 * MARGIN) / 2),
+    y: Math.min(reach.y, Math.max(0, area.height - card.height - 2 * MARGIN) / 2),
   };
   const radius = { x: Math.min(room.x, room.y * WIDEST + card.width / 2), y: room.y };
   const middle = { x: area.width / 2, y: area.height / 2 };

@@ -72,8 +72,8 @@ export default {
     metricsHint:
       'For members with --listen-metrics-urls, such as http://127.0.0.1:2381. Separate several with commas.',
     metricsUser: 'Leave out the user and password. They are never sent to a metrics address.',
-    roundTrip: 'Slowest round trip',
-    roundTripHint: 'Raise it for very slow networks.',
+    roundTrip: 'Timeout',
+    roundTripHint: 'The longest round trip to expect. Raise it for very slow networks.',
     roundTripInvalid: 'Type a whole number from {min} to {max} ms.',
     cancel: 'Cancel',
     save: 'Save',

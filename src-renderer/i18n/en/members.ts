@@ -134,6 +134,8 @@ export default {
     menu: 'Actions on this member',
   },
 
+  card: { lag: 'Lag', index: 'Index', size: 'Size', latency: 'Latency' },
+
   role: {
     leader: 'leader',
     follower: 'follower',
@@ -240,7 +242,7 @@ export default {
 
   /** Of a member whose process runs elsewhere. */
   health: {
-    answers: 'answers',
+    answers: 'healthy',
     stalled: 'stalled',
     stalledHint: 'It answers, but has received nothing from the leader for several seconds.',
     silent: 'no answer',

@@ -41,6 +41,8 @@ const members = useMembers();
 const columns = useMemberColumns(() => state?.rows ?? []);
 const { wanted, look, sort } = columns;
 
+/** Until the user sorts them, the rows are in the order of the ring. */
+const placeOf = (view: MemberView | null) => (view ? views.indexOf(view) : views.length);
 const entries = computed(() =>
   sortedRows(
     [
@@ -49,7 +51,7 @@ const entries = computed(() =>
         view: views.find((view) => !isUnasked(view) && view.row?.endpoint === row.endpoint) ?? null,
       })),
       ...views.flatMap((view) => (isUnasked(view) && view.row ? { row: view.row, view } : [])),
-    ],
+    ].sort((a, b) => placeOf(a.view) - placeOf(b.view)),
     sort.value,
     sortValue,
   ),
@@ -113,7 +115,7 @@ const isOpen = ref(true);
         </UiMenu>
       </template>
     </header>
-    <div v-show="isOpen" :id="body" class="min-h-0 overflow-auto border-t border-line bg-surface">
+    <div v-show="isOpen" :id="body" class="min-h-0 grow overflow-auto border-t border-line bg-surface">
       <table class="data-table" :aria-label="t('members.table.label')">
         <UiTableTitles
           :columns="wanted"

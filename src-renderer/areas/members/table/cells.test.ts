@@ -72,7 +72,7 @@ describe('the cells of a member', () => {
   it('say of a member that hides its status from this user that it answers', () => {
     const row = sampleRow(1, asksForUser);
     const [view = null] = viewRemoteMembers(sampleMembers([row]));
-    expect([shown('role', row, view), shown('health', row, view)]).toEqual(['answers', 'answers']);
+    expect([shown('role', row, view), shown('health', row, view)]).toEqual(['answers', 'healthy']);
   });
 
   it('say of a remote member that gets nothing from its leader that it is stalled', () => {
