@@ -1,6 +1,6 @@
 import type { Component } from 'vue';
 import type { Need } from '../connection/needs';
-import type { MenuItem } from '../ui/overlays/menu';
+import type { MenuItem, Submenu } from '../ui/overlays/menu';
 import { shortcutText } from './shortcut';
 import type { Command } from './commands';
 
@@ -35,6 +35,8 @@ export interface Action<Subject> {
   readonly checked?: (subject: Subject) => boolean;
   /** Menus draw a line between sections. */
   readonly section: string;
+  /** The submenu that has it; without one, it is in the menu itself. */
+  readonly submenu?: () => Submenu;
   readonly run: (subject: Subject) => void;
 }
 
@@ -77,6 +79,7 @@ function entryOf<S>(action: Action<S>, subject: S, rules: ActionRules): MenuItem
     label: action.title(subject),
     hint: disabledReason ?? action.hint?.(subject),
     disabled: disabledReason !== null,
+    submenu: action.submenu?.(),
     run: () => action.run(subject),
   };
   if (action.checked) return { ...said, kind: 'check', checked: action.checked(subject) };

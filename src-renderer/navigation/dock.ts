@@ -45,7 +45,11 @@ function makeDock(): DockState {
   const before = stored();
   const open = ref(before.open);
   const height = ref(before.height);
-  const panel = keptOverReload('dock', v.custom<PanelId>((id) => typeof id === 'string'), 'logs');
+  const panel = keptOverReload(
+    'dock',
+    v.custom<PanelId>((id) => typeof id === 'string'),
+    'logs',
+  );
   const logNode = keptOverReload('dock.log', v.nullable(v.string()), null);
   const asked = ref(0);
   function show(id: PanelId): void {

@@ -48,7 +48,10 @@ it.each([
   ['version', ['local.etcd']],
   ['network partition', ['local.split', 'node.n1.cutOff']],
 ])('“%s” finds commands whose titles have other words', (typed, found) => {
-  const commands = ['backups.backUp', 'local.etcd', 'local.split', 'node.n1.cutOff'].map((id) => ({ ...command(id), title: '' }));
+  const commands = ['backups.backUp', 'local.etcd', 'local.split', 'node.n1.cutOff'].map((id) => ({
+    ...command(id),
+    title: '',
+  }));
   const items = paletteItems(commands, { area: 'keys', recent: [] });
   expect(matchItems(items, typed).map(({ id }) => id)).toEqual(found);
 });

@@ -94,6 +94,7 @@ describe('the app', () => {
     await view.choose('Keep running when Quorate closes');
     await first.page.getByText('Stays running').waitFor();
     await view.choose('Let other users and containers connect');
+    await first.page.getByRole('button', { name: 'Let them connect' }).click();
     await first.page.getByText('Open to other users').waitFor();
     const before = nodeProcesses(home);
     await first.close();

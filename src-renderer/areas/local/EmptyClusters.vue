@@ -39,8 +39,20 @@ const toolchain = useToolchain();
       </UiButton>
       <UiButton @click="clusters.openCreate()">{{ t('local.empty.customise') }}</UiButton>
     </div>
-    <UiButton variant="ghost" :icon="Cable" @click="remotes.asking = { about: 'create' }">
-      {{ t('local.empty.connect') }}
-    </UiButton>
+    <div
+      class="mt-4 flex w-full max-w-[660px] flex-wrap items-center gap-x-4 gap-y-2 rounded-lg border border-line-strong bg-surface px-4 py-3 text-left"
+    >
+      <div class="min-w-0 flex-1 basis-56">
+        <h3 class="font-semibold">{{ t('local.empty.elsewhere') }}</h3>
+        <p class="text-ink-muted">{{ t('local.empty.elsewhereText') }}</p>
+      </div>
+      <UiButton
+        class="border-accent! text-accent!"
+        :icon="Cable"
+        @click="remotes.asking = { about: 'create' }"
+      >
+        {{ t('local.empty.connect') }}
+      </UiButton>
+    </div>
   </section>
 </template>

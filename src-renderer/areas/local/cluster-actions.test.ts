@@ -5,7 +5,9 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { killed, sampleCluster, up } from '../../members/sample';
 import { fakeEngine, fakeInfo, sampleInfo } from '../../rpc/fake-engine.fixture';
 import { fakeLive } from '../../rpc/fake-live.fixture';
-import { useClusterActions } from './cluster-actions';
+import { rowsOf } from '../../ui/overlays/menu';
+import { menuOfCluster, useClusterActions } from './cluster-actions';
+import { useClusters } from './state/clusters';
 
 vi.mock('../../rpc/engine', async () => (await import('../../rpc/fake-engine.fixture')).engineModule);
 vi.mock('../../rpc/live', async () => (await import('../../rpc/fake-live.fixture')).liveModule);
@@ -41,14 +43,21 @@ it('stopped nodes that are yet to join are left to the engine, which lets them i
   expect(calls.startNode).not.toHaveBeenCalled();
 });
 
-it.each([false, true])(
-  'the switch for other users changes a cluster whose isShared is %s',
-  async (isShared) => {
-    fakeInfo.value = sampleInfo;
-    calls.setShared.mockReset().mockResolvedValue(undefined);
-    setActivePinia(createPinia());
-    useClusterActions().run('share', { ...cluster, isShared });
-    await flushPromises();
-    expect(calls.setShared).toHaveBeenCalledWith({ cluster: 'c1', isShared: !isShared });
-  },
-);
+it('a cluster is opened to other users after a question, and closed to them at once', async () => {
+  fakeInfo.value = sampleInfo;
+  calls.setShared.mockReset().mockResolvedValue(undefined);
+  setActivePinia(createPinia());
+  useClusterActions().run('share', { ...cluster, isShared: false });
+  expect(useClusters().asking).toEqual({ about: 'share', cluster: 'c1' });
+  useClusterActions().run('share', { ...cluster, isShared: true });
+  await flushPromises();
+  expect(calls.setShared.mock.calls.map(([input]) => input)).toEqual([{ cluster: 'c1', isShared: false }]);
+});
+
+it('the menu of a cluster is short, because it groups its entries', () => {
+  setActivePinia(createPinia());
+  const rows = rowsOf(useClusterActions().menu(cluster, menuOfCluster));
+  expect(rows.map((row) => (row.kind === 'separator' ? '-' : row.label)).join(', ')).toBe(
+    'Add a node…, Upgrade etcd…, -, Network, Backup and recovery, Access, Settings, -, Duplicate…, Delete…',
+  );
+});

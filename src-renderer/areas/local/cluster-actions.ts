@@ -2,15 +2,18 @@ import {
   ArchiveRestore,
   Copy,
   CopyPlus,
+  DatabaseBackup,
   FolderOpen,
   KeyRound,
   LifeBuoy,
   LogIn,
+  Network,
   Pencil,
   Play,
   Plus,
   PlugZap,
   Replace,
+  Settings,
   SlidersHorizontal,
   Split,
   Square,
@@ -21,6 +24,7 @@ import { type Cluster, MAX_NODES } from '@shared/contract/local';
 import { isServing, withoutRemoved } from '@shared/contract/nodes';
 import { isAlive, isRunning } from '@shared/local/running';
 import { lastCopies } from '@shared/local/losing-data';
+import type { Component } from 'vue';
 import { formatList } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import type { Action } from '../../actions/action';
@@ -37,24 +41,33 @@ import { useClusters, type ClusterQuestion } from './state/clusters';
 /** The actions in the menu beside a cluster's name; those on its processes have their own buttons. */
 export const menuOfCluster: readonly string[] = [
   'addNode',
-  'recover',
-  'backUp',
-  'restore',
+  'etcd',
   'split',
   'links',
   'heal',
+  'backUp',
+  'restore',
+  'recover',
   'credentials',
   'signIn',
+  'share',
   'rename',
-  'duplicate',
-  'etcd',
   'tuning',
+  'keepRunning',
   'openFolder',
   'copyFolder',
-  'keepRunning',
-  'share',
+  'duplicate',
   'remove',
 ];
+
+const inSubmenu = (name: 'network' | 'data' | 'access' | 'settings', icon: Component) => ({
+  section: 'more',
+  submenu: () => ({ label: t(`local.submenu.${name}`), icon }),
+});
+const inNetwork = inSubmenu('network', Network);
+const inData = inSubmenu('data', DatabaseBackup);
+const inAccess = inSubmenu('access', KeyRound);
+const inSettings = inSubmenu('settings', Settings);
 
 /** The nodes of a cluster that are not running, and could be. */
 export function stoppedNodes({ nodes }: Cluster): readonly string[] {
@@ -171,59 +184,8 @@ export function useClusterActions(): Actions<Cluster> {
           : null;
       },
     }),
-    asks('recover', {
-      section: 'members',
-      title: () => t('local.header.recover'),
-      icon: LifeBuoy,
-      // A single node loses its quorum, too, when somebody adds a member that never starts.
-      applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && !hasQuorum.value),
-      disabledReason: () => (hasQuorum.value ? t('local.recovery.node.notNeeded') : null),
-    }),
-    backUpAction<Cluster>('members', ({ id }) => ({ kind: 'local', cluster: id })),
-    asks('restore', {
-      section: 'members',
-      title: () => t('local.header.restore'),
-      icon: ArchiveRestore,
-    }),
-    asks('split', {
-      section: 'links',
-      title: () => t('local.header.split'),
-      icon: Split,
-      applies: hasLinks,
-      disabledReason: linksDisabledReason,
-    }),
-    asks('links', {
-      section: 'links',
-      title: () => t('local.header.links'),
-      icon: Waypoints,
-      applies: hasLinks,
-      disabledReason: linksDisabledReason,
-    }),
-    {
-      id: 'heal',
-      section: 'links',
-      title: () => t('local.faults.healAll'),
-      command: () => t('local.faults.healAll'),
-      icon: PlugZap,
-      applies: ({ faults }) => faults.length > 0,
-      run: ({ id }) => void clusters.heal(id, null),
-    },
-    asks('credentials', {
-      section: 'security',
-      title: () => t('security.credentials.action'),
-      icon: KeyRound,
-      applies: ({ security, user }) => security !== 'none' || user !== null,
-    }),
-    asks('signIn', {
-      section: 'security',
-      title: () => t('security.signIn.action'),
-      icon: LogIn,
-      disabledReason: (cluster) => (isRunning(cluster) ? null : t('local.header.notRunning')),
-    }),
-    asks('rename', { section: 'shape', title: () => t('local.header.rename'), icon: Pencil }),
-    asks('duplicate', { section: 'shape', title: () => t('local.header.duplicate'), icon: CopyPlus }),
     asks('etcd', {
-      section: 'shape',
+      section: 'members',
       title: () => t('local.header.etcd'),
       icon: Replace,
       disabledReason: (cluster) => {
@@ -231,15 +193,86 @@ export function useClusterActions(): Actions<Cluster> {
         return cluster.rolling && isRunning(cluster) ? t('local.rolling.finishFirst') : null;
       },
     }),
+    asks('split', {
+      ...inNetwork,
+      title: () => t('local.header.split'),
+      icon: Split,
+      applies: hasLinks,
+      disabledReason: linksDisabledReason,
+    }),
+    asks('links', {
+      ...inNetwork,
+      title: () => t('local.header.links'),
+      icon: Waypoints,
+      applies: hasLinks,
+      disabledReason: linksDisabledReason,
+    }),
+    {
+      id: 'heal',
+      ...inNetwork,
+      title: () => t('local.faults.healAll'),
+      command: () => t('local.faults.healAll'),
+      icon: PlugZap,
+      applies: ({ faults }) => faults.length > 0,
+      run: ({ id }) => void clusters.heal(id, null),
+    },
+    { ...backUpAction<Cluster>('more', ({ id }) => ({ kind: 'local', cluster: id })), ...inData },
+    asks('restore', {
+      ...inData,
+      title: () => t('local.header.restore'),
+      icon: ArchiveRestore,
+    }),
+    asks('recover', {
+      ...inData,
+      title: () => t('local.header.recover'),
+      icon: LifeBuoy,
+      // A single node loses its quorum, too, when somebody adds a member that never starts.
+      applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && !hasQuorum.value),
+      disabledReason: () => (hasQuorum.value ? t('local.recovery.node.notNeeded') : null),
+    }),
+    asks('credentials', {
+      ...inAccess,
+      title: () => t('security.credentials.action'),
+      icon: KeyRound,
+      applies: ({ security, user }) => security !== 'none' || user !== null,
+    }),
+    asks('signIn', {
+      ...inAccess,
+      title: () => t('security.signIn.action'),
+      icon: LogIn,
+      disabledReason: (cluster) => (isRunning(cluster) ? null : t('local.header.notRunning')),
+    }),
+    {
+      id: 'share',
+      ...inAccess,
+      title: () => t('local.header.share'),
+      // Other systems cannot keep them out.
+      applies: () => engineInfo.value?.platform === 'linux',
+      checked: ({ isShared }) => isShared,
+      disabledReason: ({ id }) => (clusters.busy(`share ${id}`) ? t('local.header.keeping') : null),
+      run: ({ id, isShared }) => {
+        if (isShared) void clusters.setShared(id, false);
+        else clusters.asking = { about: 'share', cluster: id };
+      },
+    },
+    asks('rename', { ...inSettings, title: () => t('local.header.rename'), icon: Pencil }),
     asks('tuning', {
-      section: 'shape',
+      ...inSettings,
       title: () => t('local.header.tuning'),
       icon: SlidersHorizontal,
       disabledReason: whileRunning,
     }),
     {
+      id: 'keepRunning',
+      ...inSettings,
+      title: () => t('local.header.keepRunning'),
+      checked: ({ keepRunning }) => keepRunning,
+      disabledReason: ({ id }) => (clusters.busy(`keep ${id}`) ? t('local.header.keeping') : null),
+      run: ({ id, keepRunning }) => void clusters.setKeepRunning(id, !keepRunning),
+    },
+    {
       id: 'openFolder',
-      section: 'keep',
+      ...inSettings,
       title: () => t('local.header.openFolder'),
       icon: FolderOpen,
       applies: () => engineInfo.value?.canOpenFolders ?? false,
@@ -247,32 +280,14 @@ export function useClusterActions(): Actions<Cluster> {
     },
     {
       id: 'copyFolder',
-      section: 'keep',
+      ...inSettings,
       title: () => t('members.copy.folder'),
       icon: Copy,
       run: ({ folder }) => void copyAnnounced(folder, t('members.copied.folder')),
     },
-    {
-      id: 'keepRunning',
-      section: 'keep',
-      title: () => t('local.header.keepRunning'),
-      checked: ({ keepRunning }) => keepRunning,
-      disabledReason: ({ id }) => (clusters.busy(`keep ${id}`) ? t('local.header.keeping') : null),
-      run: ({ id, keepRunning }) => void clusters.setKeepRunning(id, !keepRunning),
-    },
-    {
-      id: 'share',
-      section: 'keep',
-      title: () => t('local.header.share'),
-      hint: () => t('local.header.shareHint'),
-      // Other systems cannot keep them out.
-      applies: () => engineInfo.value?.platform === 'linux',
-      checked: ({ isShared }) => isShared,
-      disabledReason: ({ id }) => (clusters.busy(`share ${id}`) ? t('local.header.keeping') : null),
-      run: ({ id, isShared }) => void clusters.setShared(id, !isShared),
-    },
+    asks('duplicate', { section: 'whole', title: () => t('local.header.duplicate'), icon: CopyPlus }),
     asks('remove', {
-      section: 'remove',
+      section: 'whole',
       title: () => t('local.header.delete'),
       icon: Trash2,
       destroys: true,

@@ -23,7 +23,18 @@ import RingBackdrop from './RingBackdrop.vue';
 import RingCard from './RingCard.vue';
 
 /** The members as a ring: who leads, who follows, who is down. The user chooses one by click or arrow keys. */
-const { members, chosen, label, vacancy, elected, toolbar, menuOf, linkTrouble, draw, scale = 'desk' } = defineProps<{
+const {
+  members,
+  chosen,
+  label,
+  vacancy,
+  elected,
+  toolbar,
+  menuOf,
+  linkTrouble,
+  draw,
+  scale = 'desk',
+} = defineProps<{
   members: readonly MemberView[];
   /** ID of the member whose details are open. */
   chosen: string | null;
@@ -274,7 +285,11 @@ function nameOf({ name, node, role, term }: MemberView): string {
 /* The parts of the ring take their stroke from here. */
 .desk {
   --ring-stroke: 1px;
-  background: radial-gradient(color-mix(in srgb, var(--line-strong) 60%, transparent) 0.8px, transparent 1.2px) center / 20px 20px;
+  background: radial-gradient(
+      color-mix(in srgb, var(--line-strong) 60%, transparent) 0.8px,
+      transparent 1.2px
+    )
+    center / 20px 20px;
 }
 .hall {
   --ring-stroke: 2px;

@@ -23,7 +23,9 @@ const { view, members, size, scale, chosen, cutFrom } = defineProps<{
 
 /** From this height on, the figures have labels, and a row of their own. Pixels. */
 const WITH_LABELS = 86;
-const stats = computed(() => (scale === 'desk' && size.width >= WITH_FIGURES ? statsOf(view, members) : null));
+const stats = computed(() =>
+  scale === 'desk' && size.width >= WITH_FIGURES ? statsOf(view, members) : null,
+);
 const hasFoot = computed(() => stats.value !== null && size.height >= WITH_LABELS);
 const note = computed(() => noteOf(view, members));
 const figuresHint = computed(() => figuresHintOf(view, termOf(members)));
@@ -50,54 +52,70 @@ const trouble = computed(() =>
     ]"
     :style="{ fontSize: `${size.text}px` }"
   >
-    <div class="flex min-h-0 flex-1 items-center" :class="stats ? 'gap-2.5 px-2.5' : 'gap-[0.6em] px-[0.5em]'">
-    <span
-      class="flex shrink-0 items-center justify-center rounded-full transition-colors duration-300"
-      :class="look.disc"
-      :style="{ width: `${size.disc}px`, height: `${size.disc}px` }"
+    <div
+      class="flex min-h-0 flex-1 items-center"
+      :class="stats ? 'gap-2.5 px-2.5' : 'gap-[0.6em] px-[0.5em]'"
     >
-      <component :is="look.icon" class="size-1/2" aria-hidden="true" />
-    </span>
-    <span class="min-w-0 flex-1">
-      <span class="flex items-center gap-[0.3em]" :style="{ fontSize: `${size.name}px` }">
-        <UiEndpoint
-          class="font-semibold"
-          :class="view.role === 'down' ? 'text-ink-muted' : 'text-ink'"
-          :text="view.name"
-        />
-        <Unplug
-          v-if="cutFrom.length > 0"
-          :data-hint="cutWords"
-          class="size-[0.9em] shrink-0 text-cutoff"
-          :aria-label="cutWords"
-        />
-        <TriangleAlert
-          v-if="trouble"
-          :data-hint="trouble"
-          class="size-[0.9em] shrink-0 text-warn"
-          :aria-label="trouble"
-        />
-        <span v-if="stats && !hasFoot" class="ml-1 shrink-0 text-sm font-medium" :class="look.text">{{ headlineOf(view) }}</span>
+      <span
+        class="flex shrink-0 items-center justify-center rounded-full transition-colors duration-300"
+        :class="look.disc"
+        :style="{ width: `${size.disc}px`, height: `${size.disc}px` }"
+      >
+        <component :is="look.icon" class="size-1/2" aria-hidden="true" />
       </span>
-      <span v-if="hasFoot" class="block truncate leading-4">
-        <span class="font-medium" :class="look.text">{{ headlineOf(view) }}</span>
-        <span v-if="note" :data-hint="figuresHint" class="text-ink-muted"> · {{ note }}</span>
-      </span>
-      <!-- What has no room wraps out of sight. -->
-      <span v-else-if="stats" class="flex max-h-5 flex-wrap gap-x-2.5 overflow-hidden leading-5 text-ink-muted">
-        <span v-if="note" :data-hint="figuresHint">{{ note }}</span>
-        <template v-for="stat in stats" :key="stat.label">
-          <span v-if="stat.brief" :data-hint="stat.hint" class="whitespace-nowrap tabular-nums" :class="stat.isWarning ? 'text-warn' : ''">{{ stat.brief }}</span>
-        </template>
-      </span>
-      <span v-else class="block max-h-[2lh] overflow-hidden">
-        <span class="block font-medium" :class="look.text">{{ headlineOf(view) }}</span>
-        <!-- What has no room is left out whole. The last part is first here, so it is the one that stays. -->
-        <span :data-hint="figuresHint" class="flex flex-row-reverse flex-wrap justify-end text-ink-muted">
-          <span v-for="part in figuresOf(view, members).toReversed()" :key="part" class="whitespace-pre">{{ part }}</span>
+      <span class="min-w-0 flex-1">
+        <span class="flex items-center gap-[0.3em]" :style="{ fontSize: `${size.name}px` }">
+          <UiEndpoint
+            class="font-semibold"
+            :class="view.role === 'down' ? 'text-ink-muted' : 'text-ink'"
+            :text="view.name"
+          />
+          <Unplug
+            v-if="cutFrom.length > 0"
+            :data-hint="cutWords"
+            class="size-[0.9em] shrink-0 text-cutoff"
+            :aria-label="cutWords"
+          />
+          <TriangleAlert
+            v-if="trouble"
+            :data-hint="trouble"
+            class="size-[0.9em] shrink-0 text-warn"
+            :aria-label="trouble"
+          />
+          <span v-if="stats && !hasFoot" class="ml-1 shrink-0 text-sm font-medium" :class="look.text">{{
+            headlineOf(view)
+          }}</span>
+        </span>
+        <span v-if="hasFoot" class="block truncate leading-4">
+          <span class="font-medium" :class="look.text">{{ headlineOf(view) }}</span>
+          <span v-if="note" :data-hint="figuresHint" class="text-ink-muted"> · {{ note }}</span>
+        </span>
+        <!-- What has no room wraps out of sight. -->
+        <span
+          v-else-if="stats"
+          class="flex max-h-5 flex-wrap gap-x-2.5 overflow-hidden leading-5 text-ink-muted"
+        >
+          <span v-if="note" :data-hint="figuresHint">{{ note }}</span>
+          <template v-for="stat in stats" :key="stat.label">
+            <span
+              v-if="stat.brief"
+              :data-hint="stat.hint"
+              class="whitespace-nowrap tabular-nums"
+              :class="stat.isWarning ? 'text-warn' : ''"
+              >{{ stat.brief }}</span
+            >
+          </template>
+        </span>
+        <span v-else class="block max-h-[2lh] overflow-hidden">
+          <span class="block font-medium" :class="look.text">{{ headlineOf(view) }}</span>
+          <!-- What has no room is left out whole. The last part is first here, so it is the one that stays. -->
+          <span :data-hint="figuresHint" class="flex flex-row-reverse flex-wrap justify-end text-ink-muted">
+            <span v-for="part in figuresOf(view, members).toReversed()" :key="part" class="whitespace-pre">{{
+              part
+            }}</span>
+          </span>
         </span>
       </span>
-    </span>
     </div>
     <div
       v-if="hasFoot"
@@ -105,7 +123,9 @@ const trouble = computed(() =>
     >
       <span v-for="stat in stats" :key="stat.label" :data-hint="stat.hint" class="whitespace-nowrap">
         <span class="block text-xs leading-3.5 text-ink-muted">{{ stat.label }}</span>
-        <span class="block tabular-nums" :class="stat.isWarning ? 'text-warn' : 'text-ink'">{{ stat.value }}</span>
+        <span class="block tabular-nums" :class="stat.isWarning ? 'text-warn' : 'text-ink'">{{
+          stat.value
+        }}</span>
       </span>
     </div>
   </div>

@@ -44,7 +44,9 @@ export function noteOf(view: MemberView, members: readonly MemberView[]): string
   if (view.node?.state.kind === 'stopping') return t('members.state.stopping');
   if (hasNoData(view)) return null;
   if (view.isCutOff && view.role !== 'cutoff') return t('members.role.cutoff');
-  return isOtherTerm(view, termOf(members)) ? t('members.ring.nodeTerm', { term: formatNumber(view.term ?? '') }) : null;
+  return isOtherTerm(view, termOf(members))
+    ? t('members.ring.nodeTerm', { term: formatNumber(view.term ?? '') })
+    : null;
 }
 
 const hasNoData = ({ node }: MemberView) => node !== null && isDataGone(node.state);
@@ -75,7 +77,12 @@ export function statsOf(view: MemberView, members: readonly MemberView[]): reado
   const { index, lag } = progressOf(view, members);
   const size = hasNoData(view) ? null : (view.row?.status?.dbSize ?? null);
   const ms = view.role === 'down' || view.row?.failure ? null : (view.row?.roundTripMs ?? null);
-  const stat = (label: string, value: string | null, hint: string) => ({ label, value: value ?? '–', brief: value, hint });
+  const stat = (label: string, value: string | null, hint: string) => ({
+    label,
+    value: value ?? '–',
+    brief: value,
+    hint,
+  });
   const indexHint = t('members.ring.indexHint');
   return [
     lag === null && index !== null
@@ -100,7 +107,8 @@ function progressOf(
   const index = highest([view, ...members.filter(isLed)].map(indexOf));
   if (index === null) return { index, lag: null };
   // One that hears no leader has all that was written only by chance.
-  const isInSync = view.behind === 0n && serves(view.role) && !view.isCutOff && !differsFromLeader(view, members);
+  const isInSync =
+    view.behind === 0n && serves(view.role) && !view.isCutOff && !differsFromLeader(view, members);
   return { index: formatNumber(index), lag: isInSync ? t('members.ring.inSync') : null };
 }
 

@@ -117,7 +117,10 @@ describe('a ring', () => {
   });
 
   it.each([1, 3, 9])('of %d nodes has compact cards at a desk, however large the window is', (count) => {
-    expect(layoutRing(count, { width: 1900, height: 950 }, 'desk').card).toMatchObject({ width: 252, height: 100 });
+    expect(layoutRing(count, { width: 1900, height: 950 }, 'desk').card).toMatchObject({
+      width: 252,
+      height: 100,
+    });
   });
 
   it('takes more than the area where the smallest cards do not fit, so that the caller scrolls', () => {

@@ -81,7 +81,12 @@ export function layoutRing(count: number, area: Size, scale: RingScale): RingLay
     const layout = place(count, area, cardOf(step / STEPS, LARGEST[scale]), reach);
     if (!fits(layout)) continue;
     // A low window is often wide enough for the figures.
-    const wide = place(count, area, { ...layout.card, width: Math.max(layout.card.width, WITH_FIGURES) }, reach);
+    const wide = place(
+      count,
+      area,
+      { ...layout.card, width: Math.max(layout.card.width, WITH_FIGURES) },
+      reach,
+    );
     return scale === 'desk' && fits(wide) ? wide : layout;
   }
   const room = roomNeeded(count, area.width);

@@ -10,6 +10,8 @@ export default {
   recovery,
   empty: {
     title: 'A real etcd cluster, on this machine, in one click',
+    elsewhere: 'Already running etcd?',
+    elsewhereText: 'Type its endpoints, or paste an etcdctl command.',
     connect: 'Connect to a cluster elsewhere…',
     text: 'Three etcd processes with their own data elect a leader while you watch. Kill one and see the others carry on.',
     create: 'Create a 3-node cluster',
@@ -85,13 +87,18 @@ export default {
     openFolder: 'Open folder',
     keepRunning: 'Keep running when Quorate closes',
     share: 'Let other users and containers connect',
-    shareHint:
-      'Every user of this machine can then read and write its keys. It still listens only on 127.0.0.1.',
     shared: 'Open to other users',
     sharedHint: 'Every user of this machine can read and write its keys',
     delete: 'Delete…',
   },
 
+  submenu: { network: 'Network', data: 'Backup and recovery', access: 'Access', settings: 'Settings' },
+
+  share: {
+    title: 'Open {name} to other users?',
+    text: 'Every user of this machine can then read and write its keys. It still listens only on 127.0.0.1.',
+    submit: 'Let them connect',
+  },
   lastCopy: {
     title: 'End etcd and risk losing keys?',
     text: 'Its files were deleted, so the running process may have the last copy of some keys. To save them first, open a node’s terminal and type etcdctl snapshot save FILE.',
@@ -147,7 +154,7 @@ export default {
     held: '{up} of {voters} up; survives {spare} more failure | {up} of {voters} up; survives {spare} more failures',
     edge: '{up} of {voters} up; one more failure loses quorum',
     mayLose: 'At least {up} of {voters} up; one more failure may lose quorum',
-    single: '{up} of {voters} up; survives no failure',
+    single: 'No fault tolerance',
     lost: '{up} of {voters} up, {needed} needed: start or resume {missing} more node | {up} of {voters} up, {needed} needed: start or resume {missing} more nodes',
     mayLack:
       'At least {up} of {voters} up, {needed} needed: start or resume {missing} more node | At least {up} of {voters} up, {needed} needed: start or resume up to {missing} more nodes',

@@ -1,15 +1,19 @@
 <script setup lang="ts">
-import { Check } from '@lucide/vue';
+import { Check, ChevronRight } from '@lucide/vue';
 import {
   DropdownMenuCheckboxItem,
   DropdownMenuItem,
   DropdownMenuItemIndicator,
+  DropdownMenuPortal,
   DropdownMenuSeparator,
+  DropdownMenuSub,
+  DropdownMenuSubContent,
+  DropdownMenuSubTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
 import UiColourMark from '../UiColourMark.vue';
 import UiEndpoint from '../UiEndpoint.vue';
-import { inPlace, type MenuItem } from './menu';
+import { inPlace, type MenuItem, rowsOf } from './menu';
 
 /** The entries of a menu, the same behind a button and at the pointer. */
 const { items } = defineProps<{ items: readonly MenuItem[] }>();
@@ -18,8 +22,25 @@ const entries = computed<readonly MenuItem[]>((before = []) => inPlace(before, i
 </script>
 
 <template>
-  <template v-for="(item, index) in entries" :key="item.kind === 'separator' ? index : item.id">
+  <template v-for="(item, index) in rowsOf(entries)" :key="item.kind === 'separator' ? index : item.id">
     <DropdownMenuSeparator v-if="item.kind === 'separator'" class="my-1 h-px bg-line" />
+    <DropdownMenuSub v-else-if="item.kind === 'submenu'">
+      <DropdownMenuSubTrigger class="popup-item data-[state=open]:bg-hover" :text-value="item.label">
+        <component :is="item.icon" v-if="item.icon" class="size-4 shrink-0 opacity-80" aria-hidden="true" />
+        <span class="flex-1">{{ item.label }}</span>
+        <ChevronRight class="ml-4 size-3.5 shrink-0 text-ink-muted" aria-hidden="true" />
+      </DropdownMenuSubTrigger>
+      <DropdownMenuPortal>
+        <DropdownMenuSubContent
+          class="popup max-w-80 min-w-44"
+          :side-offset="6"
+          :align-offset="-5"
+          :collision-padding="8"
+        >
+          <UiMenuItems :items="item.items" @choose="emit('choose', $event)" />
+        </DropdownMenuSubContent>
+      </DropdownMenuPortal>
+    </DropdownMenuSub>
     <DropdownMenuCheckboxItem
       v-else-if="item.kind === 'check'"
       class="popup-item"

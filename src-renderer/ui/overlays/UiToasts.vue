@@ -53,7 +53,12 @@ function act({ id, action }: (typeof toasts.value)[number]): void {
       :key="toast.id"
       class="flex items-start gap-2 border-t border-line-strong bg-raised py-1 pr-1.5 pl-3"
     >
-      <component :is="looks[toast.tone].icon" class="mt-1 size-4 shrink-0" :class="looks[toast.tone].ink" aria-hidden="true" />
+      <component
+        :is="looks[toast.tone].icon"
+        class="mt-1 size-4 shrink-0"
+        :class="looks[toast.tone].ink"
+        aria-hidden="true"
+      />
       <p class="min-w-0 flex-1 py-0.5 break-words">
         <span class="mr-2 font-medium">{{ toast.title }}</span>
         <span class="text-ink-muted">{{ toast.text }}</span>

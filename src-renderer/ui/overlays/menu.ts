@@ -1,5 +1,11 @@
 import type { Component } from 'vue';
 
+/** The entries that name the same submenu are shown in it. It stands where the first of them would. */
+export interface Submenu {
+  readonly label: string;
+  readonly icon?: Component | undefined;
+}
+
 /** An entry of a menu, as data: the owner of the actions builds the list, `UiMenu` shows it. */
 export type MenuItem =
   | {
@@ -13,6 +19,7 @@ export type MenuItem =
       readonly disabled?: boolean | undefined;
       /** A second line: what it does, or why it is disabled. */
       readonly hint?: string | undefined;
+      readonly submenu?: Submenu | undefined;
       readonly run: () => void;
     }
   | {
@@ -27,6 +34,7 @@ export type MenuItem =
       readonly hint?: string | undefined;
       /** A second line that is cut where there is no room: where it leads. */
       readonly endpoint?: string | undefined;
+      readonly submenu?: Submenu | undefined;
       readonly run: () => void;
     }
   | { readonly kind: 'separator' };
@@ -47,4 +55,23 @@ export function inPlace(before: readonly MenuItem[], now: readonly MenuItem[]): 
     return current ?? { ...item, disabled: true };
   });
   return [...placed, ...unplaced.values()];
+}
+
+type Row =
+  MenuItem | (Submenu & { readonly kind: 'submenu'; readonly id: string; readonly items: MenuItem[] });
+
+/** The rows of a menu: its own entries, and one for each submenu. */
+export function rowsOf(items: readonly MenuItem[]): readonly Row[] {
+  const rows: Row[] = [];
+  for (const item of items) {
+    if (item.kind === 'separator' || !item.submenu) {
+      rows.push(item);
+      continue;
+    }
+    const { submenu, ...entry } = item;
+    const row = rows.find((each) => each.kind === 'submenu' && each.label === submenu.label);
+    if (row?.kind === 'submenu') row.items.push(entry);
+    else rows.push({ ...submenu, kind: 'submenu', id: `submenu ${submenu.label}`, items: [entry] });
+  }
+  return rows;
 }

@@ -187,13 +187,20 @@ export class ClusterView {
     await until('a leader to kill', () => kill.evaluate(press), DEADLINE);
   }
 
-  /** Chooses an entry of the menu at the cluster's name. */
+  /** Chooses an entry of the menu at the cluster's name, or of one of its submenus. */
   async choose(entry: string): Promise<void> {
-    await this.page.getByRole('button', { name: /: more actions$/ }).click();
-    await this.page
+    const { page } = this;
+    await page.getByRole('button', { name: /: more actions$/ }).click();
+    const item = page
       .getByRole('menuitem', { name: entry })
-      .or(this.page.getByRole('menuitemcheckbox', { name: entry }))
-      .click();
+      .or(page.getByRole('menuitemcheckbox', { name: entry }));
+    await page.getByRole('menu').waitFor();
+    for (const submenu of await page.locator('[role="menuitem"][aria-haspopup="menu"]').all()) {
+      if ((await item.count()) > 0) break;
+      await submenu.click();
+      await page.getByRole('menu', { name: await submenu.innerText(), exact: true }).waitFor();
+    }
+    await item.click();
   }
 }
 

@@ -29,7 +29,7 @@ export type ClusterQuestion =
 export type NodeQuestion = 'nodeData' | 'moveNode' | 'replaceNode' | 'removeNode';
 
 export type Question =
-  | { readonly about: ClusterQuestion; readonly cluster: string }
+  | { readonly about: ClusterQuestion | 'share'; readonly cluster: string }
   | { readonly about: NodeQuestion; readonly cluster: string; readonly node: string }
   /** Before `end` stops or kills nodes that run on deleted data. */
   | { readonly about: 'lastCopy'; readonly cluster: string; readonly end: () => unknown };
