@@ -38,7 +38,7 @@ can take its address: close its tabs, and do not reload them.`,
   portTaken: (port: number) => `Port ${port} is in use.`,
   otherPort: 'Choose another with --port.',
   addressElsewhere: (address: string) => `${address} is not an address of this machine.`,
-  otherAddress: 'Choose one that is with --host, or leave it out.',
+  otherAddress: 'Give a local address with --host, or leave it out.',
   at: (url: string) => `Quorate is at ${url}`,
   howToStop: 'Press Ctrl+C to stop it.',
   stopping: (ending: readonly string[], staying: readonly string[]) =>

@@ -7,7 +7,7 @@ export const storage = {
   quorate compact -c prod --dry-run
   quorate compact -c prod --keep 10000 --yes`,
     defrag: 'release the free space of each member in turn, the leader last',
-    force: 'go on although the cluster is not healthy, with the members that answer',
+    force: 'defragment the members that answer, even in an unhealthy cluster',
     defragExamples: `Examples:
   quorate defrag -c prod --dry-run
   quorate defrag -c prod --yes`,

@@ -110,6 +110,9 @@ export const clusters = {
     endpoints: (endpoints) => `端点：${endpoints.join(',')}`,
     otherSize: (name, has, wanted) => `集群“${name}”已存在，有 ${has} 个节点，而不是 ${wanted} 个。`,
     otherSecurity: (name, has, wanted) => `集群“${name}”已存在，安全设置为“${has}”，而不是“${wanted}”。`,
+    use: (name) => `如需用 etcdctl 访问，请运行：eval "$(quorate env --name ${typed(name)})"`,
+    runsUntil: (name) => `它会一直运行，停止请用：quorate down --name ${typed(name)}`,
+    portTaken: '请释放该端口，或运行“quorate open”并在节点菜单中选择“更改端口…”。',
     credentials: (name) => `如需获取凭据，请运行：eval "$(quorate env --name ${typed(name)})"`,
     otherEtcd: (name, has, wanted) => `集群“${name}”已存在，运行的是 etcd ${has}，而不是 ${wanted}。`,
     otherNext: (name) =>

@@ -156,7 +156,7 @@ describe('a window without an etcd', () => {
     async () => {
       server.fault = 'altered';
       await download();
-      await app.page.getByText('none of it was run').waitFor();
+      await app.page.getByText('deleted, and never run').waitFor();
       expect(installed()).toEqual([]);
       server.fault = 'none';
       await app.page.getByRole('button', { name: 'Retry' }).click();

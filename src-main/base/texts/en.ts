@@ -64,7 +64,7 @@ export const en = {
   noEndpoint:
     'etcdctl has no endpoint to ask: no node runs, the connection was deleted, or its endpoints are different clusters. If it waits, press Ctrl+C.',
   passwordKept:
-    'Quorate left out the password: an address is not one of this connection’s endpoints, or does not use its TLS, or a flag lacks its value. --cluster uses the addresses that the members advertise. Use --user to sign in there.',
+    'Quorate left out the password: an address or its TLS is not this connection’s (as with --cluster), or a flag lacks its value. Sign in with --user.',
   terminalLocked:
     'Quorate did not run this command: the connection is locked, and the command may write. Choose “Unlock for 10 minutes” in the top bar, then run it again.',
   passwordNotPrinted: 'Quorate left out the password, because --debug would print it.',
@@ -161,7 +161,7 @@ export const en = {
       `${path} is a file where Quorate needs a folder, a folder, pipe or device where it needs a file, or a link that leads in a circle. Move it away, then start Quorate again; ` +
       'to use another data folder, set QUORATE_DATA.',
     tooManyFiles: (path: string) =>
-      `The system lets Quorate open no more files, so ${path} cannot be used. End programs that you do not need, or raise ` +
+      `Quorate cannot open ${path}: too many files are open. Close some programs, or raise ` +
       'the limit (“ulimit -n”), then start Quorate again.',
     leadsNowhere: (path: string) =>
       `${path} cannot be made or found: a link in it leads nowhere, or its folder was removed. Repair that, then start ` +
