@@ -1,5 +1,6 @@
 import type { Command } from '../actions/commands';
 import { shortcutText } from '../actions/shortcut';
+import { inEnglish } from '../i18n/in-english';
 import { preferences } from '../settings/preferences';
 import type { PaletteItem } from '../ui/overlays/palette';
 import { wordsFor } from './command-words';
@@ -34,7 +35,8 @@ export function paletteItems(
   const items = commands.map(({ id, title, group, shortcut, searchOnly, disabledReason }): PaletteItem => {
     const why = disabledReason?.() ?? null;
     const keys = shortcut === undefined ? undefined : shortcutText(shortcut);
-    const keywords = wordsFor(id).join(' ');
+    const words = wordsFor(id);
+    const keywords = [...words, ...[title, group, ...words].map(inEnglish)].join(' ');
     return { id, title, group, keywords, shortcut: keys, searchOnly, disabledReason: why };
   });
   const rank = ({ id, disabledReason }: PaletteItem) => {

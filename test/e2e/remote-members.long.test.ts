@@ -84,7 +84,7 @@ describe('the members of a remote cluster', () => {
     added = start(await flags.getByRole('listitem').allInnerTexts());
     await app.page.keyboard.press('Escape');
     await view.member('n4', 'unknown').waitFor();
-    await app.page.getByRole('button', { name: 'Add their endpoints…' }).click();
+    await app.page.getByRole('button', { name: 'Add its endpoint…' }).click();
     await submit('Add 1 endpoint');
     await view.member('n4', 'learner').waitFor();
     await fromMenu('n4', 'Promote to voting member…');

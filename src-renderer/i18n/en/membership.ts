@@ -22,7 +22,6 @@ export default {
     hint: 'It has no endpoint in this connection, so Quorate does not ask it',
     word: 'not asked',
     leader: 'leads',
-    learner: 'learner, not asked',
   },
   endpoints: {
     entry: 'Add its endpoint… | Add their endpoints…',

@@ -23,7 +23,6 @@ export default {
     hint: '此连接没有它的端点，因此 Quorate 不会查询它',
     word: '未查询',
     leader: 'Leader',
-    learner: 'Learner，未查询',
   },
   endpoints: {
     entry: '添加其端点…',

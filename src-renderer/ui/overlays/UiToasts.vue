@@ -114,6 +114,7 @@ function act({ id, action }: (typeof toasts.value)[number]): void {
     <ToastPortal>
       <!-- A large dialog has its buttons where the toasts stand. -->
       <ToastViewport
+        :label="(hotkey: string) => t('ui.notifications', { hotkey })"
         class="fixed right-3 bottom-[66px] z-80 flex flex-col gap-2 outline-none over-dialog:top-3 over-dialog:right-20 over-dialog:bottom-auto"
         :style="{ marginBottom: `${rows.height}px` }"
       />

@@ -40,7 +40,7 @@ onScopeDispose(close);
         <span class="ml-1 text-ink-muted">{{ t('membership.unasked.text', {}, unknown.length) }}</span>
       </p>
       <UiButton size="sm" @click="actions.run('endpoints', connection.remote)">
-        {{ t('membership.endpoints.entry') }}
+        {{ t('membership.endpoints.entry', {}, unknown.length) }}
       </UiButton>
     </div>
     <AddEndpoints v-if="asking?.about === 'endpoints'" :remote="connection.remote" @close="close" />

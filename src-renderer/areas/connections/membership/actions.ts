@@ -23,7 +23,7 @@ export function useMembershipActions(): Actions<RemoteConnection> {
     {
       id: 'endpoints',
       section: 'members',
-      title: () => t('membership.endpoints.entry'),
+      title: () => t('membership.endpoints.entry', {}, members.state?.health.unasked ?? 0),
       command: () => t('membership.endpoints.command'),
       applies: () => (members.state?.health.unasked ?? 0) > 0,
       run: () => question.ask({ about: 'endpoints' }),
