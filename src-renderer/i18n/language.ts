@@ -17,7 +17,7 @@ export interface Spoken extends LanguageFolder {
 }
 
 /** Each other language is a chunk of its own. */
-const folders: Readonly<Record<Language, () => Promise<LanguageFolder>>> = {
+export const folders: Readonly<Record<Language, () => Promise<LanguageFolder>>> = {
   en: () => Promise.resolve(en),
   'zh-CN': () => import('./zh-CN/index'),
 };

@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import type { Language } from '../../src-shared/language';
 import { etcdFolders } from './etcd/etcd';
 import { TestHome } from './app/home';
 import { nodesIn } from './app/cluster-record';
@@ -10,6 +11,9 @@ import { contentsScreens } from './keys/contents-screens';
 import { groupingScreens } from './keys/grouping-screens';
 import { valueScreens } from './keys/value-screens';
 import { largeClusterScreens } from './large-cluster-screens';
+import { inChinese } from './language/chinese';
+import { dialogScreens } from './dialog-screens';
+import { remoteScreens } from './remote-screens';
 import { patternScreens } from './patterns/screens';
 import { type Screen, screens } from './screens';
 import { ServedApp, WINDOW } from './app/served-app';
@@ -46,60 +50,64 @@ const OF_DOCS = [
   ['upgrade', 'light'],
 ] as const;
 
-/** Each of these lists starts in an empty data folder. */
-const UPKEEP: readonly (readonly Screen[])[] = [
-  [
-    ...screens.slice(0, screens.findIndex(({ name }) => name === 'cluster') + 1),
-    ...usageScreens,
-    ...backupScreens,
-    ...snapshotScreens,
-    ...metricsScreens,
-    ...healthScreens,
-    ...storageScreens,
-  ],
-  upgradeScreens,
+const upkeep = [
+  ...screens.slice(0, screens.findIndex(({ name }) => name === 'cluster') + 1),
+  ...usageScreens,
+  ...backupScreens,
+  ...snapshotScreens,
+  ...metricsScreens,
+  ...healthScreens,
+  ...storageScreens,
 ];
 
-/** Takes the pictures of the docs, in a window of 1280 x 800, into `folder`. */
-export async function takeScreenshots(folder: string): Promise<void> {
-  for (const list of [[...screens, ...patternScreens, ...contentsScreens, ...drillScreens], ...UPKEEP]) {
-    await walk(folder, list, async (page, name) => {
-      for (const [screen, theme] of OF_DOCS)
-        if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
-    });
-  }
-}
-
-/** Takes every screen in both themes and all sizes into `folder`, for review. */
-export async function takeEveryScreen(folder: string): Promise<void> {
-  const daily = [
+/** Each of these lists starts in an empty data folder. */
+export const EVERY_WALK: Readonly<Record<string, readonly Screen[]>> = {
+  'daily work': [
     ...screens,
+    ...dialogScreens,
     ...patternScreens,
     ...contentsScreens,
     ...groupingScreens,
     ...valueScreens,
     ...drillScreens,
     ...largeClusterScreens,
-  ];
-  for (const list of [daily, ...UPKEEP]) {
-    await walk(folder, list, async (page, name) => {
-      for (const size of SIZES) {
-        await page.setViewportSize(size);
-        for (const theme of THEMES)
-          await take(page, theme, join(folder, `${name}-${size.width}-${theme}.png`));
-      }
-      await page.setViewportSize(WINDOW);
-    });
-  }
+  ],
+  upkeep,
+  'an upgrade': upgradeScreens,
+  'history, access and routes': remoteScreens,
+};
+
+type Look = (page: Page, name: string) => Promise<void>;
+
+const lookIn = (language: Language, look: Look): Look =>
+  language === 'en' ? look : (page, name) => inChinese(page, () => look(page, name));
+
+/** Takes the pictures of the docs, in a window of 1280 x 800, into `folder`. */
+export async function takeScreenshots(folder: string, language: Language): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  const look = lookIn(language, async (page, name) => {
+    for (const [screen, theme] of OF_DOCS)
+      if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
+  });
+  for (const list of [[...screens, ...patternScreens, ...contentsScreens, ...drillScreens], upkeep, upgradeScreens])
+    await walk(list, look);
+}
+
+/** Takes every screen in both themes and all sizes into `folder`, for review. */
+export async function takeEveryScreen(folder: string, language: Language): Promise<void> {
+  await mkdir(folder, { recursive: true });
+  const look = lookIn(language, async (page, name) => {
+    for (const size of SIZES) {
+      await page.setViewportSize(size);
+      for (const theme of THEMES) await take(page, theme, join(folder, `${name}-${size.width}-${theme}.png`));
+    }
+    await page.setViewportSize(WINDOW);
+  });
+  for (const list of Object.values(EVERY_WALK)) await walk(list, look);
 }
 
 /** Walks through `list`, with the newest etcd in QUORATE_TEST_ETCD, or the one on PATH. An upgrade needs the two newest. */
-async function walk(
-  folder: string,
-  list: readonly Screen[],
-  look: (page: Page, name: string) => Promise<void>,
-): Promise<void> {
-  await mkdir(folder, { recursive: true });
+export async function walk(list: readonly Screen[], look: Look): Promise<void> {
   const newest = etcdFolders().sort((a, b) => b.version.localeCompare(a.version, 'en', { numeric: true }));
   const home = await TestHome.make(newest.slice(0, list === upgradeScreens ? 2 : 1));
   try {
