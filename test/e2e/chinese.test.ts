@@ -21,7 +21,7 @@ afterAll(() => home.dispose());
 const HAN = /\p{Script=Han}/u;
 
 it('each area has no English and no clipped text in Chinese', async () => {
-  for (const area of ['Cluster', 'Keys', 'Watch', 'Leases', 'Access', 'Patterns', 'Drills', 'Settings']) {
+  for (const area of ['Cluster', 'Keys', 'Watch', 'Leases', 'Access', 'Patterns', 'Drills', 'Replay']) {
     await openArea(app.page, area);
     expect.soft(await flawsInChinese(app.page), area).toEqual([]);
   }
@@ -34,7 +34,9 @@ it('the setting switches every open window and the command, and an unsaved edit 
   await keys.create('mode', 'calm');
   await keys.type('loud');
   const other = await app.newWindow();
-  await openArea(other, 'Settings');
+  await other.getByRole('button', { name: 'Settings' }).click();
+  await other.getByRole('main', { name: 'Settings' }).waitFor();
+  expect.soft(await flawsInChinese(other)).toEqual([]);
   await other.getByRole('radio', { name: '简体中文' }).click();
   await other.getByRole('main', { name: '设置' }).waitFor();
   await page.getByRole('button', { name: '设置' }).waitFor();
