@@ -11,5 +11,6 @@ const { module } = await runnerImport(resolve('test/support/screenshots.ts'), {
 });
 const folder = process.argv.slice(2).find((arg) => arg !== '--chinese');
 const language = process.argv.includes('--chinese') ? 'zh-CN' : 'en';
-if (folder === undefined) await module.takeScreenshots(resolve('docs/screenshots', language === 'en' ? '' : language), language);
+if (folder === undefined)
+  await module.takeScreenshots(resolve('docs/screenshots', language === 'en' ? '' : language), language);
 else await module.takeEveryScreen(resolve(folder), language);

@@ -35,14 +35,22 @@ async function textsOf(language: Language): Promise<Pair[]> {
     ...Object.entries(english.texts).map(([name, group]) => pair(name, group, groups.get(name))),
     pair('command', command, await commandIn(language)),
     pair('hosts', await hostsIn('en'), await hostsIn(language)),
-    ...drills.map((name) => pair(name, drillAt(join(DRILLS, name)) ?? {}, drillAt(join(DRILLS, language, name)))),
+    ...drills.map((name) =>
+      pair(name, drillAt(join(DRILLS, name)) ?? {}, drillAt(join(DRILLS, language, name))),
+    ),
   ];
 }
 
 /** Only its texts. The steps are no list here, so that one too many is a mistake. */
 function drillAt(path: string): object | undefined {
   if (!existsSync(path)) return undefined;
-  const drill = parse(readFileSync(path, 'utf8')) as { title?: string; about?: string; steps?: { title?: string; say?: string }[] };
-  const steps = (drill.steps ?? []).map(({ title, say }, index) => [`step${index + 1}`, { title, say }] as const);
+  const drill = parse(readFileSync(path, 'utf8')) as {
+    title?: string;
+    about?: string;
+    steps?: { title?: string; say?: string }[];
+  };
+  const steps = (drill.steps ?? []).map(
+    ({ title, say }, index) => [`step${index + 1}`, { title, say }] as const,
+  );
   return { title: drill.title, about: drill.about, ...Object.fromEntries(steps) };
 }

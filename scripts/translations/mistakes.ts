@@ -27,7 +27,8 @@ function mistakeOf(text: unknown, original: unknown): string | null {
   const unknown = [...has].filter((name) => !wanted.has(name) && !(name === '{n}' && formsOf(original) > 1));
   if (unknown.length > 0) return `has no value for ${unknown.join(' ')}`;
   // Chinese has one plural form, so a second one is that for none.
-  if (formsOf(text) > Math.max(1, formsOf(original) - 1) && text !== original) return 'has too many plural forms';
+  if (formsOf(text) > Math.max(1, formsOf(original) - 1) && text !== original)
+    return 'has too many plural forms';
   const hasAt = (each: string) => withoutLiterals(each).includes('@');
   return hasAt(text) && !hasAt(original) ? "must write @ as {'@'}" : null;
 }

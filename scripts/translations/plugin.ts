@@ -17,7 +17,9 @@ export function checkTranslations(): Plugin {
         resolve: { alias: { '@shared': resolve('src-shared') } },
       });
       const mistakes = (await module.allTexts()).flatMap(({ name, english, translated }) =>
-        (translated ? mistakesIn(translated, english) : ['is not translated']).map((mistake) => `${name}: ${mistake}`),
+        (translated ? mistakesIn(translated, english) : ['is not translated']).map(
+          (mistake) => `${name}: ${mistake}`,
+        ),
       );
       if (mistakes.length > 0) this.error(`The translations have mistakes:\n${mistakes.join('\n')}`);
     },

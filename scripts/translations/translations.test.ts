@@ -20,8 +20,15 @@ it('a translation may name the count, and needs no plural', () => {
 });
 
 it('English is told from the terms that Chinese keeps', () => {
-  expect(['Save', '已保存 in the folder'].map((text) => hasEnglish(text) || hasEnglishWord(text))).toEqual([true, true]);
-  expect(['Leader', 'TLS', '运行 etcdctl member list', '{a}/{b}'].filter((text) => hasEnglish(text) || hasEnglishWord(text))).toEqual([]);
+  expect(['Save', '已保存 in the folder'].map((text) => hasEnglish(text) || hasEnglishWord(text))).toEqual([
+    true,
+    true,
+  ]);
+  expect(
+    ['Leader', 'TLS', '运行 etcdctl member list', '{a}/{b}'].filter(
+      (text) => hasEnglish(text) || hasEnglishWord(text),
+    ),
+  ).toEqual([]);
 });
 
 it('no English is left in a translation', async () => {

@@ -5,7 +5,14 @@ import { openArea } from './views/area';
 import { ConnectionView } from './views/connection-view';
 import { KeysView } from './views/keys-view';
 
-const routes = ['SSH', 'The system’s ssh', 'SOCKS5 proxy', 'HTTP proxy', 'kubectl port-forward', 'Kubernetes node'];
+const routes = [
+  'SSH',
+  'The system’s ssh',
+  'SOCKS5 proxy',
+  'HTTP proxy',
+  'kubectl port-forward',
+  'Kubernetes node',
+];
 
 /** From an empty data folder: history, transactions, import, Access, routes, and a guarded connection to the new cluster. */
 export const remoteScreens: readonly Screen[] = [
@@ -105,7 +112,8 @@ export const remoteScreens: readonly Screen[] = [
   {
     name: 'guard-locked',
     show: async ({ page, etcdctl }) => {
-      const [, endpoint = ''] = /"clientURLs":\["(.*?)"/.exec(await etcdctl('member', 'list', '-w', 'json')) ?? [];
+      const [, endpoint = ''] =
+        /"clientURLs":\["(.*?)"/.exec(await etcdctl('member', 'list', '-w', 'json')) ?? [];
       const connections = new ConnectionView(page);
       await connections.choose('Connect through', 'Nothing (direct)');
       await connections.choose('Access', 'Read-only');

@@ -89,7 +89,11 @@ export async function takeScreenshots(folder: string, language: Language): Promi
     for (const [screen, theme] of OF_DOCS)
       if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
   });
-  for (const list of [[...screens, ...patternScreens, ...contentsScreens, ...drillScreens], upkeep, upgradeScreens])
+  for (const list of [
+    [...screens, ...patternScreens, ...contentsScreens, ...drillScreens],
+    upkeep,
+    upgradeScreens,
+  ])
     await walk(list, look);
 }
 

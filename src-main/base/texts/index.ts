@@ -1,15 +1,17 @@
-/// <reference types="vite/types/importMeta.d.ts" />
 import type { Language, Translation } from '@shared/language';
 import { en } from './en';
 
 /** What every language has: the texts that English has. */
 export type HostTexts = Translation<typeof en>;
 
-const files = import.meta.glob<HostTexts>('./zh-CN.ts', { import: 'zhCN' });
+const files: Readonly<Record<Language, () => Promise<HostTexts>>> = {
+  en: () => Promise.resolve(en),
+  'zh-CN': async () => (await import('./zh-CN')).zhCN,
+};
 
 /** A language is a file beside this one, which loads when it is needed. */
-export async function textsIn(wanted: Language): Promise<HostTexts> {
-  return (await files[`./${wanted}.ts`]?.()) ?? en;
+export function textsIn(wanted: Language): Promise<HostTexts> {
+  return files[wanted]();
 }
 
 /** The language of this process. */

@@ -1,4 +1,5 @@
 /// <reference types="vite/types/importMeta.d.ts" />
+import story from '@shared/story/zh-CN';
 import { texts as english } from '../en/index';
 
 export const locale = 'zh-CN';
@@ -10,15 +11,10 @@ export const comma = '、';
 const files = import.meta.glob<{ default?: object }>(['./*.ts', './keys/*.ts', '!./index.ts'], {
   eager: true,
 });
-const stories = import.meta.glob<object>('../../../src-shared/story/zh-CN.ts', {
-  import: 'default',
-  eager: true,
-});
 
-const groups = [
-  ...Object.entries(files).map(([path, file]) => [path.replace(/^.*\/|\.ts$/g, ''), file.default] as const),
-  ...Object.values(stories).map((group) => ['story', group] as const),
-];
+const groups = Object.entries(files).map(
+  ([path, file]) => [path.replace(/^.*\/|\.ts$/g, ''), file.default] as const,
+);
 
-/** A group of texts is the file of its name. One that is not translated is English. */
-export const texts = { ...english, ...Object.fromEntries(groups.filter(([name]) => name in english)) };
+/** A group of texts is the file of its name. English gives the type: the build checks that each group is translated. */
+export const texts = { ...english, ...Object.fromEntries(groups.filter(([name]) => name in english)), story };

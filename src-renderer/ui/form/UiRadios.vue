@@ -15,8 +15,10 @@ const id = useId();
   <RadioGroupRoot v-model="model" :aria-label="label" class="flex flex-col gap-2">
     <p class="font-medium" aria-hidden="true">{{ label }}</p>
     <div v-for="option in options" :key="option.value" class="flex items-start gap-2">
+      <!-- Reka reads the label only once. -->
       <RadioGroupItem
         :id="`${id}-${option.value}`"
+        :key="option.label"
         :value="option.value"
         :aria-describedby="`${id}-${option.value}-hint`"
         class="mt-0.5 flex size-4 shrink-0 items-center justify-center rounded-full border border-stroke bg-canvas disabled:opacity-50 data-[state=checked]:border-accent"

@@ -18,6 +18,7 @@ const id = useId();
       :id="id"
       v-model="model"
       :disabled="disabled"
+      :aria-label="label"
       :aria-describedby="hint ? `${id}-hint` : undefined"
       class="mt-0.5 flex h-4 w-7 shrink-0 items-center rounded-full border border-transparent bg-stroke transition-colors duration-100 disabled:opacity-50 data-[state=checked]:bg-accent"
     >

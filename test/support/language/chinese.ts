@@ -12,7 +12,9 @@ async function setSystemLanguage(page: Page, language: Language): Promise<void> 
     window.dispatchEvent(new Event('languagechange'));
   }, language);
   await page.locator(`html[lang="${language}"]`).waitFor({ state: 'attached' });
-  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+  await page.evaluate(
+    () => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))),
+  );
 }
 
 /** Screens are reached by their English names, so a walk switches to Chinese at each, and back. */
@@ -32,7 +34,10 @@ export async function flawsInChinese(page: Page): Promise<string[]> {
     let flaws: string[] = [];
     const isFlawless = async () => {
       const { said, clipped } = await page.evaluate(readPage, false);
-      flaws = [...said.filter(isEnglish).map((text) => `English: ${text}`), ...clipped.map((text) => `clipped: ${text}`)];
+      flaws = [
+        ...said.filter(isEnglish).map((text) => `English: ${text}`),
+        ...clipped.map((text) => `clipped: ${text}`),
+      ];
       return flaws.length === 0;
     };
     // Some texts come from the engine.
@@ -45,7 +50,11 @@ const SETTLED_MS = 3000;
 
 const keptInChinese = new Set(leavesOf(chinese).map(([, text]) => text));
 /** The window's own English texts. A single word in lower case may as well be a user's name for something. */
-const englishTexts = new Set(leavesOf(english).map(([, text]) => String(text)).filter((text) => /^[A-Z][a-z]|[a-z] [a-z]/.test(text)));
+const englishTexts = new Set(
+  leavesOf(english)
+    .map(([, text]) => String(text))
+    .filter((text) => /^[A-Z][a-z]|[a-z] [a-z]/.test(text)),
+);
 
 function isEnglish(text: string): boolean {
   return hasEnglish(text) || (englishTexts.has(text) && !keptInChinese.has(text));
@@ -55,8 +64,8 @@ function isEnglish(text: string): boolean {
 function readPage(remember: boolean): { said: string[]; clipped: string[] } {
   // Logs, commands and users' data stay as they are, and so does what was announced before the switch.
   const isKept = (element: Element) =>
-    element.closest('.cm-content, .xterm, [translate="no"], [data-swipe-direction], [aria-live].sr-only') !== null ||
-    getComputedStyle(element).fontFamily.includes('monospace');
+    element.closest('.cm-content, .xterm, [translate="no"], [data-swipe-direction], [aria-live].sr-only') !==
+      null || getComputedStyle(element).fontFamily.includes('monospace');
   const isCut = (node: Node, parent: Element) => {
     const range = document.createRange();
     range.selectNode(node);
@@ -66,7 +75,8 @@ function readPage(remember: boolean): { said: string[]; clipped: string[] } {
       const room = box.getBoundingClientRect();
       if (/auto|scroll/.test(overflowX + overflowY) || box.matches('.sr-only')) return false;
       // A line of Chinese is a little higher than its box.
-      const sticksOut = text.right > room.right + 1 || text.left < room.left - 1 || text.bottom > room.bottom + 6;
+      const sticksOut =
+        text.right > room.right + 1 || text.left < room.left - 1 || text.bottom > room.bottom + 6;
       if (sticksOut && (overflowX !== 'visible' || box.matches('button'))) return true;
       if (position === 'fixed') return false;
     }
