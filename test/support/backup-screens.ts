@@ -14,7 +14,7 @@ export const backupScreens: readonly Screen[] = [
   {
     name: 'backup-schedule',
     show: async ({ page }) => {
-      await button(page, 'Show backups').click();
+      await page.getByRole('tab', { name: 'Storage' }).click();
       await button(page, 'Schedule…').click();
       await seen(page, 'Number to keep');
     },

@@ -93,7 +93,7 @@ const trouble = computed(() =>
         <!-- What has no room wraps out of sight. -->
         <span
           v-else-if="stats"
-          class="flex max-h-5 flex-wrap gap-x-2.5 overflow-hidden leading-5 text-ink-muted"
+          class="briefs flex max-h-5 flex-wrap overflow-hidden leading-5 text-ink-muted"
         >
           <span v-if="note" :data-hint="figuresHint">{{ note }}</span>
           <template v-for="stat in stats" :key="stat.label">
@@ -134,6 +134,11 @@ const trouble = computed(() =>
 <style scoped>
 .card {
   border-width: var(--ring-stroke);
+}
+.briefs > * + *::before {
+  content: '·';
+  margin-inline: 3px;
+  color: var(--ink-faint);
 }
 .leads {
   box-shadow:

@@ -30,21 +30,21 @@ const unhealthy = {
 
 describe('a card says of', () => {
   it.each([
-    ['a follower, that it is in sync', up, {}, 'follower / index 1,204, in sync'],
+    ['a follower, that it is in sync', up, {}, 'follower / index 1,204 · in sync'],
     [
       'a follower that lags a little, by how much',
       up,
       { raftIndex: '1199' },
-      'follower / index 1,199, 5 behind',
+      'follower / index 1,199 · 5 behind',
     ],
-    ['a follower that lacks one entry, that', up, { raftIndex: '1203' }, 'follower / index 1,203, 1 behind'],
-    ['a follower that lags, by how much', up, { raftIndex: '1100' }, 'follower / index 1,100, 104 behind'],
+    ['a follower that lacks one entry, that', up, { raftIndex: '1203' }, 'follower / index 1,203 · 1 behind'],
+    ['a follower that lags, by how much', up, { raftIndex: '1100' }, 'follower / index 1,100 · 104 behind'],
     ['a follower with other data, its index alone', up, { revision: '3' }, 'follower / index 1,204'],
     ['a member of another term, that term', up, { raftTerm: '6' }, 'follower / term 6'],
     ['one that hears no leader, its index alone', up, { leader: null }, 'candidate / index 1,204'],
-    ['an unhealthy one, nothing that its triangle says', unhealthy, {}, 'follower / index 1,204, in sync'],
+    ['an unhealthy one, nothing that its triangle says', unhealthy, {}, 'follower / index 1,204 · in sync'],
     ['a killed one, that it is down once', killed, {}, 'killed / '],
-    ['a killed one, what it missed', killed, { raftIndex: '1192' }, 'killed / index 1,192, 12 behind'],
+    ['a killed one, what it missed', killed, { raftIndex: '1192' }, 'killed / index 1,192 · 12 behind'],
     ['one without data, no index', { ...killed, isDataGone: true }, { raftIndex: '1192' }, 'data missing / '],
   ] as const)('%s', (_, state, status, said) => {
     expect(cards(state, status)).toEqual(['leader / index 1,204', said]);
@@ -53,7 +53,7 @@ describe('a card says of', () => {
   it('a leader, no lower index than that of a follower that answered later', () => {
     expect(cards(up, { raftIndex: '1210' })).toEqual([
       'leader / index 1,210',
-      'follower / index 1,210, in sync',
+      'follower / index 1,210 · in sync',
     ]);
   });
 
@@ -62,7 +62,7 @@ describe('a card says of', () => {
     const views = sampleViews(sampleCluster([up, up, up], { faults }), sampleMembers(), sampleTrail);
     expect(views.map((view) => figuresOf(view, views).join(''))).toEqual([
       'index 1,204',
-      'index 1,204, in sync',
+      'index 1,204 · in sync',
       'cut off',
     ]);
   });

@@ -125,7 +125,7 @@ export default {
     quorumHint:
       'A quorum is more than half of the members. Without one there is no leader, and writes are refused.',
     /** Before `inSync` and `behind`. */
-    indexAnd: 'index {index}, ',
+    indexAnd: 'index {index} · ',
     inSync: 'in sync',
     /** Above a duration. */
     electedIn: 'elected in',

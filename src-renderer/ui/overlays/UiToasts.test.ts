@@ -17,3 +17,14 @@ test('a toast shows text of others so that it cannot change how it reads', async
   expect(document.body.innerHTML).not.toMatch(/[\u001b\u202e]/);
   wrapper.unmount();
 });
+
+test('a warning that stays has a row in the window, and does not float over it', async () => {
+  const wrapper = mount(UiToasts, { attachTo: document.body });
+  showToast({ tone: 'warn', title: 'The file ended', stays: true });
+  await nextTick();
+  const rows = wrapper.get('[aria-live]');
+  expect(rows.text()).toBe('The file ended');
+  await rows.get('[aria-label=Close]').trigger('click');
+  expect(document.body.textContent).not.toContain('The file ended');
+  wrapper.unmount();
+});

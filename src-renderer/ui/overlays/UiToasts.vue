@@ -82,27 +82,30 @@ function act({ id, action }: (typeof toasts.value)[number]): void {
         :class="looks[toast.tone].ink"
         aria-hidden="true"
       />
-      <div class="min-w-0 flex-1">
-        <ToastTitle class="max-h-28 overflow-y-auto font-medium break-words">{{ toast.title }}</ToastTitle>
-        <ToastDescription v-if="toast.text" class="max-h-60 overflow-y-auto break-words text-ink-muted">{{
-          toast.text
-        }}</ToastDescription>
-        <ToastAction v-if="toast.details" as-child :alt-text="t('ui.copyDetails')">
-          <UiButton
-            class="pointer-events-auto mt-1.5"
-            size="sm"
-            :icon="Copy"
-            @click="copyText(toast.details)"
-          >
-            {{ t('ui.copyDetails') }}
+      <!-- The button moves below a long text. -->
+      <div class="flex min-w-0 flex-1 flex-wrap items-start gap-x-2.5 gap-y-1.5">
+        <div class="min-w-0 grow">
+          <ToastTitle class="max-h-28 overflow-y-auto font-medium break-words">{{ toast.title }}</ToastTitle>
+          <ToastDescription v-if="toast.text" class="max-h-60 overflow-y-auto break-words text-ink-muted">{{
+            toast.text
+          }}</ToastDescription>
+          <ToastAction v-if="toast.details" as-child :alt-text="t('ui.copyDetails')">
+            <UiButton
+              class="pointer-events-auto mt-1.5"
+              size="sm"
+              :icon="Copy"
+              @click="copyText(toast.details)"
+            >
+              {{ t('ui.copyDetails') }}
+            </UiButton>
+          </ToastAction>
+        </div>
+        <ToastAction v-if="toast.action" as-child :alt-text="toast.action.label">
+          <UiButton class="pointer-events-auto" size="sm" @click="toast.action.run">
+            {{ toast.action.label }}
           </UiButton>
         </ToastAction>
       </div>
-      <ToastAction v-if="toast.action" as-child :alt-text="toast.action.label">
-        <UiButton class="pointer-events-auto" size="sm" @click="toast.action.run">
-          {{ toast.action.label }}
-        </UiButton>
-      </ToastAction>
       <ToastClose
         class="pointer-events-auto"
         :class="buttonClass('ghost', 'sm', 'icon')"
