@@ -2,6 +2,7 @@ import { prefixEnd } from '@shared/bytes';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type PreviewsRequest, type KeyPlace, MAX_PEEKED, type SortColumn } from '@shared/contract/contents';
 import { type Counted, type KeyFolder, MAX_UNDONE_FOLDER } from '@shared/contract/keys';
+import { readAhead } from '../base/scheduling/read-ahead';
 import type { Connections } from '../connections/connections';
 import { scan } from '../etcd/calls/scan';
 import { readSmallRange } from '../etcd/calls/small-range';
@@ -89,15 +90,17 @@ export class Contents {
     const { connections, values } = this.#needs;
     const { value: keyspace, ...lent } = this.#keys.use(connection);
     return new SortedFolder(children, {
-      async read(ranges, take, signal) {
+      async read(ranges, { take, onPage }, signal) {
         const { scope } = keyspace.status.value;
         const readable = scope.kind === 'all' ? ranges : ranges.flatMap((each) => within(each, scope.ranges));
-        const pages = scan(connections.client(connection), readable, {
-          signal,
-          index: keyspace.keys.index,
-          keysOnly: by === 'revision',
-        });
-        for await (const { kvs } of pages) await eachCell(kvs, by, { values, connection, signal }, take);
+        const options = { index: keyspace.keys.index, keysOnly: by === 'revision' };
+        const pages = readAhead(signal, (signal) =>
+          scan(connections.client(connection), readable, { ...options, signal }),
+        );
+        for await (const { kvs } of pages) {
+          await eachCell(kvs, by, { values, connection, signal }, take);
+          onPage();
+        }
       },
       onChange: (listener) => keyspace.onKeyChange(listener),
       ...lent,

@@ -15,23 +15,30 @@ const STRING_OR_BLANKS = /("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g;
  * name, the last counts.
  */
 export function fieldOf(path: string): (value: Buffer) => Buffer | null {
-  const names = namesIn(path);
+  const read = fieldInText(path);
   return (value) => {
-    if (value.length > MAX_PARSED || !mayBeJson(value)) return null;
-    const json = value.toString();
+    const field = value.length > MAX_PARSED || !mayBeJson(value) ? null : read(value.toString());
+    return field === null ? null : Buffer.from(field);
+  };
+}
+
+/** As `fieldOf`, for a text that is known to be small enough and to begin like JSON. */
+export function fieldInText(path: string): (json: string) => string | null {
+  const names = namesIn(path);
+  return (json) => {
     const field = names.reduce(childOf, jsonOf(json));
     if (field === undefined) return null;
-    if (typeof field === 'string' || typeof field === 'boolean') return Buffer.from(String(field));
+    if (typeof field === 'string' || typeof field === 'boolean') return String(field);
     if (typeof field === 'number' && Number.isSafeInteger(field) && !NOT_PLAIN_INTEGER.test(json))
-      return Buffer.from(String(field));
+      return String(field);
     // Parsing rounds IDs of 64 bits and respells other numbers, so these are cut out of the text. That takes a second pass.
-    return Buffer.from(names.reduce(childTextOf, json).replace(STRING_OR_BLANKS, '$1'));
+    return names.reduce(childTextOf, json).replace(STRING_OR_BLANKS, '$1');
   };
 }
 
 /** Whether a value begins like an object or array of JSON. */
-export function mayBeJson(value: Buffer): boolean {
-  return /^\s*([[{]|$)/.test(value.toString('latin1', 0, 8));
+export function mayBeJson(value: Buffer | string): boolean {
+  return /^\s*([[{]|$)/.test(typeof value === 'string' ? value.slice(0, 8) : value.toString('latin1', 0, 8));
 }
 
 /** The names and indexes along a path. */

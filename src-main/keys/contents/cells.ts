@@ -1,6 +1,6 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { KeyPreview, SortColumn } from '@shared/contract/contents';
-import { EventLoopYielder } from '../../base/scheduling/slices';
+import { inSlices } from '../../base/scheduling/slices';
 import type { KeyValue } from '../../etcd/gen/mvcc_pb';
 import { hexId } from '../../etcd/ids';
 import type { Values } from '../../values/values';
@@ -34,9 +34,6 @@ export async function keyPreviewOf(
   };
 }
 
-/** Values that are decoded at once. */
-const AT_ONCE = 16;
-
 /** Calls `take` with the cell of each key in a column, in slices. Numbers are decimal; an empty cell is null. */
 export async function eachCell(
   kvs: readonly KeyValue[],
@@ -44,13 +41,13 @@ export async function eachCell(
   decoding: Decoding,
   take: (key: Uint8Array, cell: string | null) => void,
 ): Promise<void> {
-  const yielder = new EventLoopYielder();
-  for (let from = 0; from < kvs.length; from += AT_ONCE) {
-    const some = kvs.slice(from, from + AT_ONCE);
-    const cells = await cellsOf(some, column, decoding);
-    for (const [at, { key }] of some.entries()) take(key, cells[at] ?? null);
-    if (yielder.isDue) await yielder.yieldNow();
-  }
+  const cells = await cellsOf(kvs, column, decoding);
+  let at = 0;
+  await inSlices(decoding.signal, () => {
+    const kv = kvs[at];
+    if (kv) take(kv.key, cells[at++] ?? null);
+    return at < kvs.length;
+  });
 }
 
 async function cellsOf(
@@ -63,7 +60,7 @@ async function cellsOf(
   if (column === 'lease')
     return kvs.map(({ lease }) => (lease === 0n ? null : String(BigInt.asUintN(64, lease))));
   if (typeof column === 'object')
-    return (await values.fields(connection, kvs, [column.field], signal)).flat();
+    return (await values.fields(connection, kvs, [column.field], signal)).map(([cell = null]) => cell);
   const previews = await values.previews(connection, kvs, signal);
   return previews.map(({ line, fact }) => {
     if (fact?.is !== 'object') return column === 'value' ? line : null;

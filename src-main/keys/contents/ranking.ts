@@ -1,9 +1,12 @@
+import { isBefore } from '@shared/key-ranges';
 import { LiveKeys } from '../index/live-keys';
 
 /** What each of the two indexes may take up. Ten million names of 25 bytes with a number take half of it. */
 const MAX_MIB = 1024;
 /** Texts are compared by this many bytes. */
 const COMPARED = 200;
+/** The length of a name takes this many bytes. */
+const HEAD = 4;
 const [EMPTY, NUMBER, TEXT] = [0, 1, 2];
 
 /**
@@ -15,6 +18,8 @@ export class Ranking {
   readonly #byRank = new LiveKeys(MAX_MIB);
   /** Entries of: the length of the name, name, rank. */
   readonly #byName = new LiveKeys(MAX_MIB);
+  /** No name that was ever set comes after it. Names mostly come in order, which saves looking for them. */
+  #greatest: Uint8Array = new Uint8Array();
 
   get size(): number {
     return this.#byRank.index.size;
@@ -28,9 +33,12 @@ export class Ranking {
 
   /** Adds a name, or moves it. KEYS_TOO_LARGE. */
   set(name: Uint8Array, cell: string | null): void {
-    this.delete(name);
     const rank = rankOf(cell);
-    this.#byName.insert(Buffer.concat([headOf(name), rank]));
+    const named = headOf(name, rank.length);
+    named.set(rank, HEAD + name.length);
+    if (isBefore(this.#greatest, name)) this.#greatest = named.subarray(HEAD, HEAD + name.length);
+    else this.delete(name);
+    this.#byName.insert(named);
     this.#byRank.insert(ranked(name, rank));
   }
 
@@ -43,14 +51,19 @@ export class Ranking {
   }
 }
 
-function headOf(name: Uint8Array): Buffer {
-  const head = Buffer.allocUnsafe(4 + name.length);
+/** With `room` more bytes at its end. */
+function headOf(name: Uint8Array, room = 0): Buffer {
+  const head = Buffer.allocUnsafe(HEAD + name.length + room);
   head.set(name, head.writeUInt32BE(name.length));
   return head;
 }
 
 function ranked(name: Uint8Array, rank: Uint8Array): Uint8Array {
-  return Buffer.concat([rank, name, Uint8Array.of(0, rank.length)]);
+  const entry = Buffer.allocUnsafe(rank.length + name.length + 2);
+  entry.set(rank);
+  entry.set(name, rank.length);
+  entry.writeUInt16BE(rank.length, entry.length - 2);
+  return entry;
 }
 
 function rankOf(cell: string | null): Uint8Array {
@@ -61,13 +74,18 @@ function rankOf(cell: string | null): Uint8Array {
   }
   // A double rounds integers above 2^53. What it loses decides between them.
   const rounded = Number(cell);
-  const lost = /^-?\d{16,}$/.test(cell) ? Number(BigInt(cell) - BigInt(rounded)) : 0;
-  return Buffer.concat([Uint8Array.of(NUMBER), sortable(rounded), sortable(lost)]);
+  const lost = cell.length > 15 && /^-?\d+$/.test(cell) ? Number(BigInt(cell) - BigInt(rounded)) : 0;
+  // Most numbers lose nothing, so the sign of the loss comes first, and a short rank is quicker to move.
+  const rank = Buffer.allocUnsafe(lost === 0 ? 10 : 18);
+  rank[0] = NUMBER;
+  putSortable(rank, 1, rounded);
+  rank[9] = Math.sign(lost) + 1;
+  if (lost !== 0) putSortable(rank, 10, lost);
+  return rank;
 }
 
-/** A double as bytes that sort as the numbers do. */
-function sortable(number: number): Uint8Array {
-  const bytes = Buffer.allocUnsafe(8);
-  bytes.writeDoubleBE(-Math.abs(number));
-  return number < 0 ? bytes.map((byte) => ~byte) : bytes;
+/** Writes a double as eight bytes that sort as the numbers do. */
+function putSortable(into: Buffer, start: number, number: number): void {
+  const end = into.writeDoubleBE(-Math.abs(number), start);
+  if (number < 0) for (let at = start; at < end; at++) into[at] = ~(into[at] ?? 0);
 }

@@ -1,6 +1,6 @@
 import type { Sorting } from '@shared/contract/contents';
 import type { KeyRange, TreeRow } from '@shared/contract/keys';
-import { nextKey } from '@shared/key-ranges';
+import { isBefore, nextKey } from '@shared/key-ranges';
 import { failureOf } from '../../base/failure';
 import { type Disposable, DisposableStore } from '../../base/lifecycle';
 import type { ListSource } from '../../base/list';
@@ -9,24 +9,21 @@ import { LiveValue, pause } from '../../base/live';
 import { EventLoopYielder } from '../../base/scheduling/slices';
 import { KeyIndex } from '../index/key-index';
 import type { FolderChildren } from '../tree/folder-children';
+import { ChildBatch, MAX_PARTS } from './child-batch';
 import { Ranking } from './ranking';
 
 /** One column of a connection's keys. */
 export interface ColumnSource extends Disposable {
-  /** Calls `take` with the cell of each key of the ranges, as it is now, in the order of the keys. */
+  /** Calls `take` with the cell of each key of the ranges, as it is now, in the order of the keys, and `onPage` after some of them. */
   read(
     ranges: readonly KeyRange[],
-    take: (key: Uint8Array, cell: string | null) => void,
+    reader: { readonly take: (key: Uint8Array, cell: string | null) => void; readonly onPage: () => void },
     signal: AbortSignal,
   ): Promise<void>;
   /** Calls `listener` with each key that changes, and with null when any may have. */
   onChange(listener: (key: Uint8Array | null) => void): Disposable;
 }
 
-/** Children that are read in one go. */
-const BATCH = 2000;
-/** Two keys with fewer keys between them are read by one call. */
-const NEAR = 16;
 /** The pauses in which changes gather, and after a failure. Milliseconds. */
 const REST_MS = 250;
 const RETRY_MS = 3000;
@@ -43,8 +40,8 @@ export class SortedFolder implements ListSource<TreeRow> {
   readonly #ranking = new Ranking();
   /** Children that are to be read. */
   readonly #stale = new KeyIndex();
-  /** Where the walk through all children goes on; null when it is complete. */
-  #next: Uint8Array | null;
+  /** The child after which the walk through all children goes on, at first the folder itself; null when it is complete. */
+  #walked: Uint8Array | null;
   readonly #listeners = new Listeners();
   readonly #store = new DisposableStore();
   readonly #abort = new AbortController();
@@ -53,13 +50,13 @@ export class SortedFolder implements ListSource<TreeRow> {
   constructor(children: FolderChildren, column: ColumnSource) {
     this.#children = children;
     this.#column = this.#store.add(column);
-    this.#next = nextKey(children.path);
+    this.#walked = children.path;
     this.#store.add(children.list.onChange(() => this.#tell()));
     this.#store.add(children.keys.onEdit((_edit, key) => this.#changed(key)));
     this.#store.add(
       column.onChange((key) => {
         if (key) this.#changed(key);
-        else this.#walkFrom(nextKey(children.path));
+        else this.#walkAfter(children.path);
       }),
     );
     void this.#keepUp(this.#abort.signal);
@@ -102,79 +99,79 @@ export class SortedFolder implements ListSource<TreeRow> {
 
   /** Never rejects. */
   async #keepUp(signal: AbortSignal): Promise<void> {
-    let last: Uint8Array = this.#children.path;
+    const { path, keys } = this.#children;
+    let lastStale: Uint8Array = path;
     while (!signal.aborted) {
-      const from = this.#next;
-      const batch = from ? this.#walk(from) : this.#takeStale(last);
-      last = batch.at(-1) ?? this.#children.path;
-      let reached: Uint8Array = this.#children.path;
+      const [walked, batch] = [this.#walked, new ChildBatch(keys.index)];
+      if (walked) this.#walk(walked, batch);
+      const stale = walked ? [] : this.#takeStale(lastStale, batch);
+      lastStale = stale.at(-1) ?? path;
+      let reached = walked ?? path;
       try {
-        await this.#read(batch, (key) => (reached = key), signal);
-        if (from || batch.length > 0) {
-          const isSorted = this.sorting.value.isSorted || this.#next === null;
+        await this.#read(batch, (child) => (reached = child), signal);
+        if (walked || !batch.isEmpty) {
+          const isSorted = this.sorting.value.isSorted || this.#walked === null;
           this.sorting.value = { read: this.#ranking.size, isSorted, failure: null };
           if (isSorted) this.#tell();
         }
-        await (batch.length < BATCH ? pause(REST_MS, signal) : new EventLoopYielder().yieldNow());
+        const hasMore = this.#walked !== null || stale.length === MAX_PARTS;
+        await (hasMore ? new EventLoopYielder().yieldNow() : pause(REST_MS, signal));
       } catch (error) {
         this.sorting.value = { ...this.sorting.value, failure: failureOf(error) };
         // On a slow link, a compaction can end every attempt at a whole batch.
-        const left = batch.filter((child) => Buffer.compare(child, reached) > 0);
-        if (from) this.#walkFrom(left[0] ?? last);
-        else for (const child of left) this.#changed(child);
+        if (walked) this.#walkAfter(new Uint8Array(reached));
+        for (const child of stale) if (isBefore(reached, child)) this.#changed(child);
         await pause(RETRY_MS, signal);
       }
     }
   }
 
-  #walkFrom(path: Uint8Array): void {
-    if (!this.#next || Buffer.compare(path, this.#next) < 0) this.#next = path;
+  #walkAfter(child: Uint8Array): void {
+    if (isBefore(child, this.#walked)) this.#walked = child;
   }
 
-  #walk(from: Uint8Array): Uint8Array[] {
-    const batch = this.#children.from(from, BATCH + 1);
-    this.#next = batch[BATCH] ?? null;
-    return batch.slice(0, BATCH);
+  #walk(after: Uint8Array, batch: ChildBatch): void {
+    let last = after;
+    this.#children.eachAfter(after, (child, ordinal) => {
+      if (ordinal === null) batch.folders.push(child);
+      else batch.addKey(ordinal);
+      last = child;
+      return !batch.isFull;
+    });
+    this.#walked = batch.isFull ? last.slice() : null;
   }
 
   /** Goes round, so that keys that change all the time do not keep later ones waiting. */
-  #takeStale(last: Uint8Array): Uint8Array[] {
-    const stale = this.#stale;
-    const from = stale.size > BATCH ? stale.rank(nextKey(last)) : 0;
-    const batch = Array.from({ length: Math.min(BATCH, stale.size - from) }, (_, at) => stale.at(from + at));
-    for (const child of batch) stale.delete(child);
-    return batch;
+  #takeStale(last: Uint8Array, batch: ChildBatch): Uint8Array[] {
+    const [stale, { index }] = [this.#stale, this.#children.keys];
+    const from = stale.size > MAX_PARTS ? stale.rank(nextKey(last)) : 0;
+    const taken = Array.from({ length: Math.min(MAX_PARTS, stale.size - from) }, (_, at) => stale.at(from + at));
+    for (const child of taken) {
+      stale.delete(child);
+      if (index.has(child)) batch.addKey(index.rank(child));
+      else batch.folders.push(child);
+    }
+    return taken;
   }
 
-  async #read(
-    batch: readonly Uint8Array[],
-    onRead: (key: Uint8Array) => void,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const { index } = this.#children.keys;
-    const ranges: KeyRange[] = [];
-    let before = -Infinity;
-    for (const child of batch) {
-      if (!index.has(child)) {
-        this.#place(child, null);
-        continue;
-      }
-      const ordinal = index.rank(child);
-      const joined = ordinal - before <= NEAR ? ranges.pop() : undefined;
-      ranges.push({ key: joined?.key ?? child, rangeEnd: nextKey(child) });
-      before = ordinal;
-    }
+  async #read(batch: ChildBatch, onRead: (child: Uint8Array) => void, signal: AbortSignal): Promise<void> {
+    for (const folder of batch.folders) this.#place(folder, null);
     const take = (key: Uint8Array, cell: string | null) => {
-      this.#place(key, cell);
-      onRead(key);
+      if (this.#place(key, cell)) onRead(key);
+    };
+    const onPage = () => {
       const { value } = this.sorting;
       if (!value.isSorted) this.sorting.value = { ...value, read: this.#ranking.size, failure: null };
     };
-    await this.#column.read(ranges, take, signal);
+    const ranges = batch.ranges();
+    if (ranges.length > 0) await this.#column.read(ranges, { take, onPage }, signal);
   }
 
-  #place(path: Uint8Array, cell: string | null): void {
-    if (this.#children.has(path)) this.#ranking.set(path.subarray(this.#children.path.length), cell);
+  /** False for a path that is no child. */
+  #place(path: Uint8Array, cell: string | null): boolean {
+    if (!this.#children.has(path)) return false;
+    this.#ranking.set(path.subarray(this.#children.path.length), cell);
+    return true;
   }
 
   #tell(): void {

@@ -71,7 +71,9 @@ export class Chunk {
   /** Marks a change: a single edit, or any other. */
   restamp(stamp: number, edit?: ChunkEdit): void {
     this.stamp = stamp;
-    this.#edits = edit ? [...(this.#edits ?? []), edit].slice(-KEPT_EDITS) : null;
+    if (!edit) this.#edits = null;
+    else if (!this.#edits) this.#edits = [edit];
+    else if (this.#edits.push(edit) > KEPT_EDITS) this.#edits.shift();
   }
 
   /** All that changed since it had an earlier stamp; null when that is not known. */
@@ -108,27 +110,49 @@ export class Chunk {
   /** Compares the key at `at` with `key`: negative when it comes before, 0 when it is the same. */
   compare(at: number, key: Uint8Array): number {
     if (key.length > LONG) return Buffer.compare(this.view(at), key);
-    const bytes = this.#bytes;
-    const start = this.start(at);
-    const length = this.end(at) - start;
-    const shared = Math.min(length, key.length);
-    for (let i = 0; i < shared; i++) {
-      const difference = (bytes[start + i] ?? 0) - (key[i] ?? 0);
-      if (difference !== 0) return difference;
-    }
-    return length - key.length;
+    return this.#order(at, key, this.#sharedWith(at, key, 0));
   }
 
-  /** How many of its keys come before `key`. */
+  /** Whether it has `key` at `at`, which may be beyond its keys. */
+  isAt(at: number, key: Uint8Array): boolean {
+    return at < this.#count && this.compare(at, key) === 0;
+  }
+
+  /** How many of its keys come before `key`. Skips the bytes that the keys at both bounds share with it, which all between them do too. */
   lowerBound(key: Uint8Array): number {
     let low = 0;
     let high = this.#count;
-    while (low < high) {
+    for (let sharedLow = 0, sharedHigh = 0; low < high; ) {
       const middle = (low + high) >>> 1;
-      if (this.compare(middle, key) < 0) low = middle + 1;
-      else high = middle;
+      const isLong = key.length > LONG;
+      const shared = isLong ? 0 : this.#sharedWith(middle, key, Math.min(sharedLow, sharedHigh));
+      if ((isLong ? this.compare(middle, key) : this.#order(middle, key, shared)) < 0) {
+        low = middle + 1;
+        sharedLow = shared;
+      } else {
+        high = middle;
+        sharedHigh = shared;
+      }
     }
     return low;
+  }
+
+  /** How many bytes the key at `at` shares with `key` at their beginning, given that they share `known`. */
+  #sharedWith(at: number, key: Uint8Array, known: number): number {
+    const bytes = this.#bytes;
+    const start = this.start(at);
+    const max = Math.min(this.end(at) - start, key.length);
+    let shared = known;
+    while (shared < max && bytes[start + shared] === key[shared]) shared++;
+    return shared;
+  }
+
+  /** As `compare`, for keys that share exactly so many bytes. */
+  #order(at: number, key: Uint8Array, shared: number): number {
+    const start = this.start(at);
+    const length = this.end(at) - start;
+    if (shared === length || shared === key.length) return length - key.length;
+    return (this.#bytes[start + shared] ?? 0) - (key[shared] ?? 0);
   }
 
   /** The position of the key that the byte at `offset` belongs to. */

@@ -26,6 +26,8 @@ export class KeyIndex {
   /** The ordinal of each chunk's first key; valid up to and including chunk `#summed`. */
   #starts = new Uint32Array(16);
   #summed = 0;
+  /** Where `has` expects the next key. It is only a guess, so changes need not keep it right. */
+  readonly #expected = { place: 0, at: 0 };
 
   get size(): number {
     return this.#size;
@@ -66,11 +68,17 @@ export class KeyIndex {
     return this.#chunks[place]?.view(ordinal - this.startOf(place)) ?? new Uint8Array();
   }
 
+  /** Needs no search when it is asked for one key after the other. */
   has(key: Uint8Array): boolean {
-    const chunk = this.#chunks[this.#placeOf(key)];
-    if (!chunk) return false;
-    const at = chunk.lowerBound(key);
-    return at < chunk.count && chunk.compare(at, key) === 0;
+    const expected = this.#expected;
+    if (!this.#chunks[expected.place]?.isAt(expected.at, key)) {
+      expected.place = this.#placeOf(key);
+      const chunk = this.#chunks[expected.place];
+      expected.at = chunk?.lowerBound(key) ?? 0;
+      if (!chunk?.isAt(expected.at, key)) return false;
+    }
+    expected.at++;
+    return true;
   }
 
   /** How many keys come before `key`, which is also its ordinal if it is in the index. */
@@ -110,7 +118,7 @@ export class KeyIndex {
     let place = this.#placeOf(key);
     let chunk = this.#chunks[place] ?? last;
     let at = chunk.lowerBound(key);
-    if (at < chunk.count && chunk.compare(at, key) === 0) return false;
+    if (chunk.isAt(at, key)) return false;
     if (chunk.isFullFor(key.length)) {
       const cut = chunk.count < 2 ? at : chunk.count >>> 1;
       const right = chunk.split(cut);
@@ -136,7 +144,7 @@ export class KeyIndex {
     const place = this.#placeOf(key);
     const chunk = this.#chunks[place];
     const at = chunk?.lowerBound(key) ?? 0;
-    if (!chunk || at >= chunk.count || chunk.compare(at, key) !== 0) return false;
+    if (!chunk?.isAt(at, key)) return false;
     chunk.delete(at);
     this.#size--;
     this.#changed(place, chunk, { at, isInsert: false, since: chunk.stamp });

@@ -1,5 +1,6 @@
-import { bytesEqual } from '@shared/bytes';
+import { bytesEqual, sharedLength } from '@shared/bytes';
 import type { TreeRow } from '@shared/contract/keys';
+import { nextKey } from '@shared/key-ranges';
 import type { ListSource } from '../../base/list';
 import { type LiveKeys, prefixOrdinals } from '../index/live-keys';
 import type { Segments } from '../../base/bytes/segments';
@@ -32,28 +33,35 @@ export class FolderChildren {
   /** The child that a key is, or is in; null for a key elsewhere, and for the folder's own. */
   childOf(key: Uint8Array): Uint8Array | null {
     const { path } = this;
-    if (key.length <= path.length || !bytesEqual(key.subarray(0, path.length), path)) return null;
-    return key.subarray(0, this.#folderEnd(key) || key.length);
+    if (key.length <= path.length || sharedLength(path, key) < path.length) return null;
+    const end = this.#folderEnd(key);
+    return end === 0 ? key : key.subarray(0, end);
   }
 
   /** Whether a path is a child now. */
   has(path: Uint8Array): boolean {
     const { index } = this.keys;
+    if (this.childOf(path)?.length !== path.length) return false;
+    if (index.has(path)) return true;
     const child = this.childOf(index.view(index.rank(path)));
     return child !== null && bytesEqual(child, path);
   }
 
-  /** At most this many children from a path on, in byte order. */
-  from(start: Uint8Array, max: number): Uint8Array[] {
+  /**
+   * Visits the children after a child, or all after the folder's own path, in byte order and until `visit` returns false. It gets a
+   * view of the child's path, and the ordinal of the key with that path; null when there is none.
+   */
+  eachAfter(last: Uint8Array, visit: (child: Uint8Array, ordinal: number | null) => boolean): void {
     const { index } = this.keys;
-    const children: Uint8Array[] = [];
-    for (let ordinal = index.rank(start); children.length < max;) {
-      const child = this.childOf(index.at(ordinal));
-      if (!child) break;
-      children.push(child);
-      ordinal = this.#folderEnd(child) > 0 ? prefixOrdinals(index, child).to : ordinal + 1;
+    const { to } = prefixOrdinals(index, this.path);
+    let ordinal = this.#folderEnd(last) > 0 ? prefixOrdinals(index, last).to : index.rank(nextKey(last));
+    while (ordinal < to) {
+      const key = index.view(ordinal);
+      const end = this.#folderEnd(key);
+      const child = end === 0 ? key : key.subarray(0, end);
+      if (!visit(child, child.length === key.length ? ordinal : null)) return;
+      ordinal = end === 0 ? ordinal + 1 : prefixOrdinals(index, child).to;
     }
-    return children;
   }
 
   /** The row of a child that exists. */

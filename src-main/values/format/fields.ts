@@ -1,5 +1,5 @@
 import { truncated } from '../../base/bytes/truncate';
-import { fieldOf, MAX_PARSED, mayBeJson } from '../../base/search/json-field';
+import { fieldInText, MAX_PARSED, mayBeJson } from '../../base/search/json-field';
 import { maskedValue, NO_KEY } from '../../base/secrets/verdict';
 import { yamlFieldsAt } from './yaml-fields';
 
@@ -7,7 +7,7 @@ import { yamlFieldsAt } from './yaml-fields';
 export function fieldsAt(paths: readonly string[]): (content: Buffer, key?: Uint8Array) => (string | null)[] {
   const read = readerOf(paths);
   return (content, key = NO_KEY) => {
-    const masked = Buffer.from(content.length > MAX_PARSED ? '' : (maskedValue(key, content) ?? content));
+    const masked = content.length > MAX_PARSED ? '' : (maskedValue(key, content) ?? content.toString());
     return read(masked).map((field) => field && truncated(field));
   };
 }
@@ -16,15 +16,12 @@ export function fieldsAt(paths: readonly string[]): (content: Buffer, key?: Uint
 export function wholeFieldAt(path: string): (content: Buffer) => Uint8Array | null {
   const read = readerOf([path]);
   return (content) => {
-    const [field = null] = content.length > MAX_PARSED ? [] : read(content);
+    const [field = null] = content.length > MAX_PARSED ? [] : read(content.toString());
     return field === null ? null : new TextEncoder().encode(field);
   };
 }
 
-function readerOf(paths: readonly string[]): (content: Buffer) => (string | null)[] {
-  const [readers, readYaml] = [paths.map(fieldOf), yamlFieldsAt(paths)];
-  return (content) =>
-    mayBeJson(content)
-      ? readers.map((read) => read(content)?.toString() ?? null)
-      : readYaml(content.toString());
+function readerOf(paths: readonly string[]): (text: string) => (string | null)[] {
+  const [readers, readYaml] = [paths.map(fieldInText), yamlFieldsAt(paths)];
+  return (text) => (mayBeJson(text) ? readers.map((read) => read(text)) : readYaml(text));
 }
