@@ -55,9 +55,8 @@ export function maskText(text: string, depth = 0): string {
   let masked = text.includes('\\') ? text.replace(STRING, (string) => maskString(string, depth)) : text;
   if (masked.includes('PRIVATE KEY')) masked = masked.replace(PRIVATE_KEY, `$1${MASK}`);
   if (masked.includes('@')) masked = maskAddresses(masked);
-  masked = maskFields(maskForms(masked), isSecretObject).replace(BASE64, (word) =>
-    hidesSecret(word, depth) ? MASK : word,
-  );
+  masked = maskFields(maskForms(masked), isSecretObject);
+  if (hasBothCases(masked)) masked = masked.replace(BASE64, (word) => (hidesSecret(word, depth) ? MASK : word));
   return masked.length - text.length > MAX_GROWTH ? MASK : masked;
 }
 
@@ -81,10 +80,13 @@ function maskString(string: string, depth: number): string {
   return masked === inside ? string : JSON.stringify(masked);
 }
 
+/** Base64 has both. Most long words are paths, IDs and names, which have one case. */
+function hasBothCases(text: string): boolean {
+  return /[A-Z]/.test(text) && /[a-z]/.test(text);
+}
+
 function hidesSecret(base64: string, depth: number): boolean {
-  // Most long words are paths, IDs and names, which have one case.
-  if (!/[A-Z]/.test(base64) || !/[a-z]/.test(base64)) return false;
-  return maskBytes(Buffer.from(base64, 'base64'), depth + 1) !== null;
+  return hasBothCases(base64) && maskBytes(Buffer.from(base64, 'base64'), depth + 1) !== null;
 }
 
 /** A Kubernetes Secret in protobuf or CBOR, where each name follows its length. */

@@ -1,9 +1,8 @@
 import { isUtf8 } from 'node:buffer';
 import { MASK } from '@shared/values/secrets';
+import { asBuffer } from '../bytes/buffer';
 import { hasSecretObject, maskBytes } from './mask';
 import { isFlag, isSecretKey } from './names';
-
-const view = (bytes: Uint8Array) => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 
 /** A key without a name, for a value that is judged by itself. */
 export const NO_KEY = new Uint8Array(0);
@@ -13,14 +12,14 @@ export const NO_KEY = new Uint8Array(0);
  * its key only repeats its kind and name.
  */
 export function isNamedSecret(key: Uint8Array, value: Uint8Array): boolean {
-  if (!isSecretKey(view(key).toString('latin1'))) return false;
-  const start = view(value).toString('latin1', 0, 256);
+  if (!isSecretKey(asBuffer(key).toString('latin1'))) return false;
+  const start = asBuffer(value).toString('latin1', 0, 256);
   return !isFlag(start) && !/^k8s[\0:]|\bapiVersion"?:/.test(start) && !hasSecretObject(start);
 }
 
 /** What is shown of a value until the user asks for its secrets; null when it has none. Reads all of it. */
 export function maskedValue(key: Uint8Array, value: Uint8Array): string | null {
-  return isNamedSecret(key, value) ? MASK : maskBytes(view(value));
+  return isNamedSecret(key, value) ? MASK : maskBytes(asBuffer(value));
 }
 
 /** Many times what a row shows. Bytes. */
@@ -32,7 +31,7 @@ const START = 16 * 1024;
  */
 export function maskedStart(key: Uint8Array, value: Uint8Array): string | null {
   if (value.length <= START) return maskedValue(key, value);
-  const whole = view(value);
+  const whole = asBuffer(value);
   if (isNamedSecret(key, value)) return MASK;
   if (whole.includes('Secret') && hasSecretObject(whole.toString('latin1'))) return MASK;
   let end = START;
