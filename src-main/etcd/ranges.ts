@@ -66,7 +66,7 @@ export function common(some: readonly KeyRange[], others: readonly KeyRange[]): 
 }
 
 /** Subtracts `others` from the `ranges` that contain them, in linear time. Both lists are merged and sorted. */
-function without(ranges: readonly KeyRange[], others: readonly KeyRange[]): KeyRange[] {
+export function without(ranges: readonly KeyRange[], others: readonly KeyRange[]): KeyRange[] {
   const left: KeyRange[] = [];
   let next = 0;
   for (const range of ranges) {

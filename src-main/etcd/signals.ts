@@ -7,6 +7,9 @@ export interface LinkedAbort extends Disposable {
   abort(): void;
 }
 
+/** The default reason, made once: every call ends with an abort, and a new error would record its stack each time. */
+const ABORTED: unknown = AbortSignal.abort().reason;
+
 /** Unlike `AbortSignal.any`, it can stop listening to a caller's signals that live on. */
 export function linkedAbort(...outer: readonly (AbortSignal | undefined)[]): LinkedAbort {
   const controller = new AbortController();
@@ -15,7 +18,7 @@ export function linkedAbort(...outer: readonly (AbortSignal | undefined)[]): Lin
   if (outer.some((signal) => signal?.aborted)) abort();
   return {
     signal: controller.signal,
-    abort: () => controller.abort(),
+    abort: () => controller.abort(ABORTED),
     dispose: () => {
       for (const signal of outer) signal?.removeEventListener('abort', abort);
     },

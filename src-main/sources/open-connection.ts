@@ -1,4 +1,4 @@
-import { MAX_PATH } from '@shared/contract/keys';
+import { type KeyRange, MAX_PATH } from '@shared/contract/keys';
 import type { ConnectionSource, Listed, Selection } from '@shared/contract/sources';
 import { Failure } from '../base/failure';
 import { readAhead } from '../base/scheduling/read-ahead';
@@ -9,7 +9,7 @@ import { ALL_KEYS } from '../etcd/calls/kv';
 import { scan } from '../etcd/calls/scan';
 import type { EtcdClient } from '../etcd/client/client';
 import { asReadFrom } from '../etcd/expected-cluster';
-import { common, mergeRanges, within } from '../etcd/ranges';
+import { common, mergeRanges, within, without } from '../etcd/ranges';
 import type { OpenConnection, ReadOptions } from './source';
 import { pickedRanges, prefixRange } from './connection/picked-ranges';
 import { keyTest, survey, type Wanted } from './connection/survey';
@@ -40,7 +40,9 @@ export async function openConnection(
   async function* pages({ signal, from, keysOnly = false }: ReadOptions) {
     const rest = from?.length ? within({ key: from, rangeEnd: ALL_KEYS }, ranges) : ranges;
     const inCluster =
-      isAll || inRanges < MANY_KEYS ? 0 : await keysInCluster({ client, revision: 0n, signal });
+      isAll || inRanges < MANY_KEYS
+        ? 0
+        : await keysInCluster(ranges, inRanges, { client, revision: 0n, signal });
     const options = { signal, revision, expected, keysOnly, count: inRanges, inCluster, pageKeys: PAGE_KEYS };
     const isWanted = keyTest(wanted);
     for await (const { kvs } of scan(client, rest, options)) {
@@ -80,10 +82,12 @@ function listedOf(selection: Selection, findHits: FindHits): Listed {
   return { keys, folders: keys.filter(({ length }) => length > MAX_PATH) };
 }
 
-/** 0 for a user who may not count them. */
-async function keysInCluster(at: ReadAt): Promise<number> {
+/** 0 for a user who may not count them. etcd walks all that it counts, so the keys of a single range are not counted again. */
+async function keysInCluster(ranges: readonly KeyRange[], inRanges: number, at: ReadAt): Promise<number> {
+  const all = [prefixRange(new Uint8Array())];
   try {
-    return (await countIn([prefixRange(new Uint8Array())], at)).count;
+    if (ranges.length > 1) return (await countIn(all, at)).count;
+    return inRanges + (await countIn(without(all, ranges), at)).count;
   } catch (error) {
     if (isRefusal(error)) return 0;
     throw error;

@@ -56,7 +56,8 @@ export function maskText(text: string, depth = 0): string {
   if (masked.includes('PRIVATE KEY')) masked = masked.replace(PRIVATE_KEY, `$1${MASK}`);
   if (masked.includes('@')) masked = maskAddresses(masked);
   masked = maskFields(maskForms(masked), isSecretObject);
-  if (hasBothCases(masked)) masked = masked.replace(BASE64, (word) => (hidesSecret(word, depth) ? MASK : word));
+  if (hasBothCases(masked))
+    masked = masked.replace(BASE64, (word) => (hidesSecret(word, depth) ? MASK : word));
   return masked.length - text.length > MAX_GROWTH ? MASK : masked;
 }
 

@@ -3,9 +3,9 @@ import {
   deleteOperation,
   noPutsAfter,
   type Operation,
-  putOperation,
   unchangedSince,
 } from '../../etcd/calls/kv';
+import type { PutRequest } from '../../etcd/gen/kv_pb';
 import { rangeAround } from '../cluster/key-counts';
 import { type KeyWrite, nameOf, writesOf } from '../rows/row';
 import type { Rows } from '../rows/rows';
@@ -47,6 +47,17 @@ export function guardedAsVacant(rows: Rows, indexes: Uint32Array): Guarded {
   };
 }
 
+/** A put is a whole message, which the client need not build field by field. */
 function operationOf({ key, after }: KeyWrite): Operation {
-  return after ? putOperation({ key, value: after.value, lease: after.lease }) : deleteOperation({ key });
+  if (!after) return deleteOperation({ key });
+  const value: PutRequest = {
+    $typeName: 'etcdserverpb.PutRequest',
+    key,
+    value: after.value,
+    lease: after.lease,
+    prevKv: false,
+    ignoreValue: false,
+    ignoreLease: false,
+  };
+  return { $typeName: 'etcdserverpb.RequestOp', request: { case: 'requestPut', value } };
 }

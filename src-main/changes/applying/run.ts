@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { Failure, isFailure } from '../../base/failure';
-import { txn } from '../../etcd/calls/kv';
+import { txnOutcome } from '../../etcd/calls/txn-outcome';
 import { revisionSince } from '../../etcd/calls/went-back';
 import type { TxnRequestSchema, TxnResponse } from '../../etcd/gen/kv_pb';
 import { isDone, isUntouched, type Present, readPresent } from '../cluster/present';
@@ -55,10 +55,14 @@ export class Run {
     return revisionSince(client, { key: this.#key, revision }, { signal: this.report.signal, ...expected });
   }
 
-  /** Sends a transaction that writes those rows. null when it got no answer. A cancel does not end a call that was sent. */
+  /**
+   * Sends a transaction that writes those rows. null when it got no answer. A cancel does not end a call that was sent. The answer has
+   * its `responses` only if `call` is `txn`.
+   */
   async send(
     request: MessageInitShape<typeof TxnRequestSchema>,
     indexes: Uint32Array,
+    call = txnOutcome,
   ): Promise<TxnResponse | null> {
     const { signal } = this.report;
     signal.throwIfAborted();
@@ -66,7 +70,7 @@ export class Run {
       const recheck = async () => {
         await this.check();
       };
-      const answer = await txn(this.target.client, request, {
+      const answer = await call(this.target.client, request, {
         unsent: signal,
         recheck,
         requestBytes: indexes.reduce((sum, index) => sum + this.rows.weightAt(index), 0),

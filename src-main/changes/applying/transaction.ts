@@ -46,7 +46,7 @@ async function sendNested(
   const success = batches.map((batch): Operation => ({
     request: { case: 'requestTxn', value: guarded(run.rows, batch) },
   }));
-  const answer = await run.send({ compare, success }, open);
+  const answer = await run.send({ compare, success }, open, txn);
   if (!answer?.succeeded) return false;
   const refused: Uint32Array[] = [];
   for (const [at, batch] of batches.entries()) {

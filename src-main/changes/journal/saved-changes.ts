@@ -9,7 +9,6 @@ import { writeAtomically } from '../../base/files/atomic-file';
 import { FileFormat } from '../../base/files/file-format';
 import type { Log } from '../../base/log';
 import { EventLoopYielder } from '../../base/scheduling/slices';
-import { withoutPrevious } from '../rows/row';
 import { Rows } from '../rows/rows';
 import { RowSpool } from '../rows/spool';
 import type { JournalEntry } from './entry';
@@ -59,13 +58,10 @@ export class SavedChanges {
   /** Call this before the first write. Fails as `fileFailure`. */
   async save(entry: JournalEntry, rows: Rows, signal: AbortSignal): Promise<void> {
     const { id } = entry.change;
-    const [spool, yielder] = [RowSpool.create(join(this.folder, id, 'rows')), new EventLoopYielder()];
+    const spool = RowSpool.create(join(this.folder, id, 'rows'));
     this.#ids.add(id);
     try {
-      for (let index = 0; index < rows.length; index++) {
-        spool.append(withoutPrevious(rows.at(index)));
-        if (yielder.isDue) await yielder.yieldNow(signal);
-      }
+      await rows.saveTo(spool, signal);
       await spool.sync();
     } finally {
       spool.close();

@@ -66,13 +66,14 @@ export async function* merged(
 function nextPair(sources: Cursor, rename: Rename, targets: Cursor): Pair | null {
   const [source, target] = [sources.entry, targets.entry];
   const key = source && rename(source.key);
-  if (target && (!key || Buffer.compare(target.key, key) < 0)) {
+  const order = target && key ? Buffer.compare(target.key, key) : 0;
+  if (target && (!key || order < 0)) {
     targets.step();
     return { key: target.key, source: null, target };
   }
   if (!key) return null;
   sources.step();
-  if (!target || Buffer.compare(target.key, key) > 0) return { key, source, target: null };
+  if (!target || order > 0) return { key, source, target: null };
   targets.step();
   return { key, source, target };
 }

@@ -1,4 +1,4 @@
-import type { KeyWrite, Row } from './row';
+import type { KeyWrite, Previous, Row } from './row';
 
 /*
  * A row is its length in four bytes, and one or two writes. A write is a byte of flags, the key, and the parts that the flags
@@ -17,16 +17,20 @@ export function encodedSize(row: Row): number {
   return 4 + sizeOf(row) + (row.from ? sizeOf(row.from) : 0);
 }
 
-/** A buffer that rows are written to. Its own methods for 64-bit numbers are several times slower than a DataView's. */
+/** A buffer of rows. A Buffer's own views, and its methods for 64-bit numbers, are several times slower than what this uses. */
 export class RowBuffer {
   readonly bytes: Buffer;
+  readonly #memory: ArrayBufferLike;
   readonly #view: DataView;
+  /** Where the next part is read. */
+  #at = 0;
   used = 0;
 
   /** Begins with the rows of `earlier`. */
   constructor(size: number, earlier?: RowBuffer) {
     this.bytes = Buffer.allocUnsafeSlow(size);
-    this.#view = new DataView(this.bytes.buffer);
+    this.#memory = this.bytes.buffer;
+    this.#view = new DataView(this.#memory);
     if (earlier) this.used = earlier.bytes.copy(this.bytes, 0, 0, earlier.used);
   }
 
@@ -35,6 +39,47 @@ export class RowBuffer {
     this.#length(encodedSize(row));
     this.#write(row);
     if (row.from) this.#write(row.from);
+  }
+
+  /** The length of the row at an offset. */
+  lengthAt(offset: number): number {
+    return this.#view.getUint32(offset, true);
+  }
+
+  /** The bytes of the result are views. Throws a RangeError when the row is longer than it says. */
+  rowAt(offset: number): Row {
+    const end = offset + this.lengthAt(offset);
+    this.#at = offset + 4;
+    const { key, before, after } = this.#read();
+    const from = this.#at < end ? this.#read() : null;
+    if (this.#at > end) throw new RangeError('A row is damaged.');
+    return { key, before, after, from };
+  }
+
+  #read(): KeyWrite {
+    const flags = this.#view.getUint8(this.#at++);
+    return {
+      key: this.#readBytes(this.#readLength()),
+      before: flags & BEFORE ? this.#readPrevious((flags & KEPT) !== 0) : null,
+      after: flags & AFTER ? { lease: this.#readNumber(), value: this.#readBytes(this.#readLength()) } : null,
+    };
+  }
+
+  #readPrevious(isKept: boolean): Previous {
+    const [lease, modRevision, size] = [this.#readNumber(), this.#readNumber(), this.#readLength()];
+    return { value: isKept ? this.#readBytes(size) : null, size, lease, modRevision };
+  }
+
+  #readLength(): number {
+    return this.#view.getUint32((this.#at += 4) - 4, true);
+  }
+
+  #readNumber(): bigint {
+    return this.#view.getBigInt64((this.#at += 8) - 8, true);
+  }
+
+  #readBytes(size: number): Uint8Array {
+    return new Uint8Array(this.#memory, (this.#at += size) - size, size);
   }
 
   #write({ key, before, after }: KeyWrite): void {
@@ -67,26 +112,4 @@ export class RowBuffer {
     this.bytes.set(bytes, this.used);
     this.used += bytes.length;
   }
-}
-
-/** The bytes of the result are views on `record`. */
-export function decodeRow(record: Buffer): Row {
-  let at = 4;
-  const length = () => record.readUInt32LE((at += 4) - 4);
-  const number = () => record.readBigInt64LE((at += 8) - 8);
-  const bytes = (size: number) => record.subarray(at, (at += size));
-  const previous = (isKept: boolean) => {
-    const [lease, modRevision, size] = [number(), number(), length()];
-    return { value: isKept ? bytes(size) : null, size, lease, modRevision };
-  };
-  const write = (): KeyWrite => {
-    const flags = record.readUInt8(at++);
-    return {
-      key: bytes(length()),
-      before: flags & BEFORE ? previous((flags & KEPT) !== 0) : null,
-      after: flags & AFTER ? { lease: number(), value: bytes(length()) } : null,
-    };
-  };
-  const { key, before, after } = write();
-  return { key, before, after, from: at < record.length ? write() : null };
 }

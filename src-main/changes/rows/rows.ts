@@ -1,7 +1,7 @@
 import { type RowCounts, type RowKind, rowKinds } from '@shared/contract/changes';
-import { EventLoopYielder } from '../../base/scheduling/slices';
+import { EventLoopYielder, inSlices } from '../../base/scheduling/slices';
 import { KeySpan } from './key-span';
-import type { KeyWrite, Row } from './row';
+import { type KeyWrite, type Row, withoutPrevious } from './row';
 import { RowSpool } from './spool';
 
 /** The bits of a row's flags. The lowest three are its kind. */
@@ -36,6 +36,7 @@ export class Rows {
   #flags = new Uint16Array(2);
   #users = 1;
   #isChained = false;
+  #hasPrevious = false;
 
   constructor(folder: string) {
     this.#folder = folder;
@@ -66,6 +67,7 @@ export class Rows {
     this.#flags[index] = rowKinds.indexOf(kind);
     this.set(index, 'checked', isChecked);
     this.set(index, 'unkept', row.before?.value === null || row.from?.before?.value === null);
+    if (row.before || row.from) this.#hasPrevious = true;
     this.keys.add(row.key);
     if (row.from) {
       this.fromKeys.add(row.from.key);
@@ -159,6 +161,16 @@ export class Rows {
       throw error;
     }
     return copy;
+  }
+
+  /** Appends all rows to a spool, without the values that they replace. */
+  async saveTo(spool: RowSpool, signal: AbortSignal): Promise<void> {
+    if (!this.#hasPrevious) return spool.appendAll(this.#spool, signal);
+    let index = 0;
+    return inSlices(signal, () => {
+      spool.append(withoutPrevious(this.at(index)));
+      return ++index < this.length && 'long';
+    });
   }
 
   /** Keeps the rows until one more `release`. */

@@ -14,8 +14,9 @@ import { promisify } from 'node:util';
 import { Failure } from '../../base/failure';
 import { fileFailure, withFileFailures } from '../../base/files/file-failure';
 import { PRIVATE_FILE, PRIVATE_FOLDER } from '../../base/files/modes';
+import { EventLoopYielder } from '../../base/scheduling/slices';
 import type { Row } from './row';
-import { decodeRow, encodedSize, RowBuffer } from './row-codec';
+import { encodedSize, RowBuffer } from './row-codec';
 
 /** What is written or read at once. A smaller spool needs no file. Bytes. */
 const BLOCK = 64 * 1024;
@@ -28,7 +29,7 @@ export class RowSpool {
   #written = 0;
   /** Buffers are never filled twice, because rows that were read are views on them. */
   #tail = new RowBuffer(0);
-  #window = { start: 0, bytes: Buffer.alloc(0) };
+  #window = { start: 0, rows: new RowBuffer(0) };
 
   private constructor(path: string, isTemporary: boolean) {
     this.#path = path;
@@ -72,18 +73,26 @@ export class RowSpool {
 
   /** The row at an offset, and the offset of the next one. */
   read(offset: number): { readonly row: Row; readonly next: number } {
-    const length = this.#bytes(offset, 4).readUInt32LE(0);
-    return { row: decodeRow(this.#bytes(offset, length)), next: offset + length };
+    const head = this.#holding(offset, 4);
+    const length = head.rows.lengthAt(offset - head.start);
+    const { start, rows } = this.#holding(offset, length);
+    return { row: rows.rowAt(offset - start), next: offset + length };
+  }
+
+  /** Appends the rows of another spool as they are, in slices. */
+  async appendAll(other: RowSpool, signal: AbortSignal): Promise<void> {
+    this.flush();
+    for (let offset = 0, yielder = new EventLoopYielder(); offset < other.size;) {
+      const { start, rows } = other.#holding(offset, 1);
+      this.#write(rows.bytes.subarray(offset - start, rows.used));
+      offset = start + rows.used;
+      if (yielder.isDue) await yielder.yieldNow(signal);
+    }
   }
 
   flush(): void {
     if (this.#tail.used === 0) return;
-    try {
-      writeFileSync((this.#file ??= this.#create()), this.#tail.bytes.subarray(0, this.#tail.used));
-    } catch (error) {
-      throw fileFailure(error, this.#path, 'write');
-    }
-    this.#written += this.#tail.used;
+    this.#write(this.#tail.bytes.subarray(0, this.#tail.used));
     this.#tail = new RowBuffer(0);
   }
 
@@ -99,6 +108,15 @@ export class RowSpool {
     this.#file = null;
   }
 
+  #write(bytes: Uint8Array): void {
+    try {
+      writeFileSync((this.#file ??= this.#create()), bytes);
+    } catch (error) {
+      throw fileFailure(error, this.#path, 'write');
+    }
+    this.#written += bytes.length;
+  }
+
   #create(): number {
     mkdirSync(dirname(this.#path), { recursive: true, mode: PRIVATE_FOLDER });
     const file = openSync(this.#path, 'wx+', PRIVATE_FILE);
@@ -106,20 +124,18 @@ export class RowSpool {
     return file;
   }
 
-  #bytes(offset: number, length: number): Buffer {
-    if (offset >= this.#written)
-      return this.#tail.bytes.subarray(offset - this.#written, offset - this.#written + length);
-    const { start, bytes } = this.#window;
-    if (offset >= start && offset + length <= start + bytes.length)
-      return bytes.subarray(offset - start, offset - start + length);
+  /** A buffer that has these bytes, and the offset at which it starts. */
+  #holding(offset: number, length: number): { readonly start: number; readonly rows: RowBuffer } {
+    if (offset >= this.#written) return { start: this.#written, rows: this.#tail };
+    const window = this.#window;
+    if (offset >= window.start && offset + length <= window.start + window.rows.used) return window;
     if (this.#file === null) throw new Failure('CHANGE_GONE', {});
     // The window begins at a whole block, so that reading backwards is as quick as reading forwards.
-    const from = offset - (offset % BLOCK);
-    const window = Buffer.allocUnsafeSlow(Math.max(2 * BLOCK, offset + length - from));
-    const read = readSync(this.#file, window, 0, window.length, from);
-    this.#window = { start: from, bytes: window.subarray(0, read) };
-    if (from + read < offset + length)
+    const start = offset - (offset % BLOCK);
+    const rows = new RowBuffer(Math.max(2 * BLOCK, offset + length - start));
+    rows.used = readSync(this.#file, rows.bytes, 0, rows.bytes.length, start);
+    if (start + rows.used < offset + length)
       throw new Failure('FILE_UNUSABLE', { path: this.#path, code: 'EIO', detail: 'EOF' });
-    return window.subarray(offset - from, offset - from + length);
+    return (this.#window = { start, rows });
   }
 }

@@ -33,7 +33,7 @@ const roomIn = (database: number) => Math.max(SAFE_KEYS * MAX_VALUE, database * 
 /** The most keys that the page after `last` may ask for with their values. */
 export function maxValuesAfter(last: Page, { bytes, keys }: Store): number {
   if (bytes === null) return SAFE_KEYS;
-  const sizes = last.map(({ key, value }) => key.length + value.length).sort((a, b) => a - b);
+  const sizes = new Uint32Array(last.map(({ key, value }) => key.length + value.length)).sort();
   const typical = Math.min(sizes[sizes.length >> 1] ?? 0, MAX_TYPICAL);
   const unexplained = bytes - keys * (typical + RECORD) * PADDING;
   return unexplained <= roomIn(bytes) ? Infinity : Math.floor(roomIn(bytes) / MAX_VALUE);

@@ -37,6 +37,9 @@ export class ChildBatch {
   /** They can also have some keys that are no children. */
   ranges(): KeyRange[] {
     const { index } = this;
-    return this.#spans.map(({ first, last }) => ({ key: index.at(first), rangeEnd: nextKey(index.view(last)) }));
+    return this.#spans.map(({ first, last }) => ({
+      key: index.at(first),
+      rangeEnd: nextKey(index.view(last)),
+    }));
   }
 }

@@ -42,6 +42,8 @@ it('sorts more keys and folders than one batch takes, and reads each key once', 
   const expected = [...bare, ...[...cells].sort(([, one], [, other]) => one - other).map(([key]) => key)];
   expect(sorted.length).toBe(expected.length);
   for (const from of [0, 1200, 2450, expected.length - 100])
-    expect(sorted.rows(from, from + 100).map(({ path }) => text(path))).toEqual(expected.slice(from, from + 100));
+    expect(sorted.rows(from, from + 100).map(({ path }) => text(path))).toEqual(
+      expected.slice(from, from + 100),
+    );
   expect(read).toEqual([...cells.keys()].sort());
 });

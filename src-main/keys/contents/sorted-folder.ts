@@ -145,7 +145,9 @@ export class SortedFolder implements ListSource<TreeRow> {
   #takeStale(last: Uint8Array, batch: ChildBatch): Uint8Array[] {
     const [stale, { index }] = [this.#stale, this.#children.keys];
     const from = stale.size > MAX_PARTS ? stale.rank(nextKey(last)) : 0;
-    const taken = Array.from({ length: Math.min(MAX_PARTS, stale.size - from) }, (_, at) => stale.at(from + at));
+    const taken = Array.from({ length: Math.min(MAX_PARTS, stale.size - from) }, (_, at) =>
+      stale.at(from + at),
+    );
     for (const child of taken) {
       stale.delete(child);
       if (index.has(child)) batch.addKey(index.rank(child));

@@ -122,7 +122,7 @@ export class Chunk {
   lowerBound(key: Uint8Array): number {
     let low = 0;
     let high = this.#count;
-    for (let sharedLow = 0, sharedHigh = 0; low < high; ) {
+    for (let sharedLow = 0, sharedHigh = 0; low < high;) {
       const middle = (low + high) >>> 1;
       const isLong = key.length > LONG;
       const shared = isLong ? 0 : this.#sharedWith(middle, key, Math.min(sharedLow, sharedHigh));
