@@ -69,7 +69,11 @@ export default defineConfig({
       target: 'chrome130',
       // Only scripts may load later, because only those are checked: see serve/pinned-page.ts.
       cssCodeSplit: false,
-      rolldownOptions: { input: resolve('src-renderer/index.html'), output: { minify } },
+      rolldownOptions: {
+        input: resolve('src-renderer/index.html'),
+        // All that the first paint needs is one request, in place of sixty.
+        output: { minify, codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
+      },
     },
   },
 });

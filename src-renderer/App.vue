@@ -41,7 +41,7 @@ const main = useTemplateRef<HTMLElement>('main');
 const connection = useConnection();
 const areas = useAreas();
 const area = computed(() => areas.find(({ id }) => id === shownArea.value)?.view);
-const always = areas.flatMap((each) => each.always ?? []);
+const always = areas.flatMap((each) => [each.always ?? [], each.dialogs ?? []].flat());
 
 const paletteOpen = ref(false);
 const items = computed(() => {
@@ -98,6 +98,7 @@ followAddress();
         <BottomDock v-if="!isPresenting" />
       </div>
     </div>
+    <UiToasts />
     <StatusBar v-if="!isPresenting" />
     <UiPalette
       v-model:open="paletteOpen"
@@ -111,6 +112,5 @@ followAddress();
     <ChangeDialogs />
     <ShortcutList />
     <UiHint />
-    <UiToasts />
   </div>
 </template>

@@ -3,18 +3,20 @@ import { createApp } from 'vue';
 import App from './App.vue';
 import { areas } from './areas';
 import AudienceApp from './AudienceApp.vue';
-import { language } from './i18n/language';
 import { areasKey } from './navigation/area';
+import { preloadDeferred } from './navigation/deferred';
 import { isAudience } from './navigation/presenting';
 import { connection } from './rpc/engine';
+import { followLanguage } from './settings/follow-language';
 import { syncPreferences } from './settings/sync-preferences';
 import { keepFocus } from './shell/keep-focus';
 import { keepPage } from './shell/keep-page';
 import { reportUnexpected } from './shell/unexpected';
 import { keepPressesSingle } from './ui/buttons/one-press';
+import { ignoreComposingKeys } from './ui/form/composition';
 import { refuseHugePaste } from './ui/overlays/huge-paste';
 
-document.documentElement.lang = language;
+ignoreComposingKeys();
 keepPage();
 keepFocus();
 keepPressesSingle();
@@ -27,5 +29,7 @@ window.addEventListener('unhandledrejection', (event) => {
   reportUnexpected(event.reason);
 });
 app.provide(areasKey, areas).use(createPinia());
-if (isAudience) app.mount('#app');
-else void syncPreferences().then(() => app.mount('#app'));
+void Promise.all([followLanguage(), isAudience ? null : syncPreferences()]).then(() => {
+  app.mount('#app');
+  if (!isAudience) void preloadDeferred();
+});

@@ -27,6 +27,8 @@ export interface Area {
   readonly panel?: Shown;
   /** Its dialogs and actions, mounted once per window whatever is shown. */
   readonly always?: Component;
+  /** Mounted like `always`: dialogs that are large enough to be `deferred` until one is asked for. */
+  readonly dialogs?: Component;
   /** What the cluster view shows for one kind of connection. */
   readonly clusterKind?: ClusterKind;
   /** Takes the place of the cluster view for a snapshot file. `useMenu` is that of a `ClusterKind`. */

@@ -1,26 +1,14 @@
 <script setup lang="ts">
-import type { FailureValue } from '@shared/contract/base/failures';
-import { needsSignIn } from '@shared/contract/base/refusals';
 import type { ConnectionSettings } from '@shared/contract/connection-files';
-import type { RemoteConnection } from '@shared/contract/connections';
 import { computed, shallowRef } from 'vue';
 import ConnectionDialog from './ConnectionDialog.vue';
-import { registerConnectionCommands } from './commands';
 import DeleteConnection from './DeleteConnection.vue';
 import ExportDialog from './files/ExportDialog.vue';
 import ImportDialog from './files/ImportDialog.vue';
-import RouteQuestions from './RouteQuestions.vue';
-import { useConnection } from '../../connection/current';
 import { useRemotes, type Question } from '../../connection/remotes';
-import { t } from '../../i18n/text';
-import { openClusterTab } from '../../navigation/cluster-tab';
-import { shownArea } from '../../navigation/shown-area';
-import { provideRemedies } from '../../ui/remedy';
 
-/** The dialogs and commands for connections, mounted once per window whatever area is shown. */
+/** The dialogs for connections, mounted once per window whatever area is shown. */
 const remotes = useRemotes();
-const current = useConnection();
-registerConnectionCommands();
 
 const asked = computed(() => {
   const asking = remotes.asking;
@@ -31,23 +19,6 @@ const cause = computed(() => (remotes.asking?.about === 'signIn' ? remotes.askin
 /** A connection of the imported file that the user checks before it is saved. */
 const reviewed = shallowRef<ConnectionSettings | null>(null);
 
-/** A copy to another connection can fail because of that connection's user. */
-function refusesUserOf({ endpoints, user }: RemoteConnection, { code, data }: FailureValue): boolean {
-  if (code === 'PASSWORD_MISSING') return data.user === user;
-  return needsSignIn(code) && 'endpoint' in data && endpoints.some((each) => each === data.endpoint);
-}
-
-provideRemedies((failure) => {
-  const { remote } = current;
-  if (remote && !remotes.asking && refusesUserOf(remote, failure))
-    return {
-      label: t('connections.remote.signIn'),
-      run: () => (remotes.asking = { about: 'signIn', id: remote.id }),
-    };
-  if (remote && failure.code === 'DIFFERENT_CLUSTERS' && shownArea.value !== 'members')
-    return { label: t('connections.remote.clusters.show'), run: () => openClusterTab('overview') };
-  return null;
-});
 const isOpen = (about: Question['about']) => ({
   open: remotes.asking?.about === about,
   'onUpdate:open': (open: boolean) => {
@@ -82,5 +53,4 @@ const isOpen = (about: Question['about']) => ({
     v-bind="isOpen('export')"
     :only="remotes.asking.id"
   />
-  <RouteQuestions />
 </template>

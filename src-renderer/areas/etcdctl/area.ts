@@ -1,8 +1,8 @@
 import { SquareChevronRight } from '@lucide/vue';
 import type { Area } from '../../navigation/area';
-import EtcdctlPanel from './EtcdctlPanel.vue';
+import { deferred } from '../../navigation/deferred';
 
 export const etcdctlArea: Area = {
   id: 'etcdctl',
-  panel: { title: 'shell.panel.etcdctl', icon: SquareChevronRight, component: EtcdctlPanel },
+  panel: { title: 'shell.panel.etcdctl', icon: SquareChevronRight, component: deferred(() => import('./EtcdctlPanel.vue')) },
 };

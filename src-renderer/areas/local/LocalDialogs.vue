@@ -1,13 +1,10 @@
 <script setup lang="ts">
 import { isServing } from '@shared/contract/nodes';
-import { computed, watch } from 'vue';
-import { restoreRequest } from '../../connection/backups';
+import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import UiConfirm from '../../ui/overlays/UiConfirm.vue';
-import { registerLocalCommands } from './commands';
 import EditTuning from './create/EditTuning.vue';
 import { useClusters, type Question } from './state/clusters';
-import { provideLocalRemedies } from './remedies';
 import CreateCluster from './create/CreateCluster.vue';
 import DeleteCluster from './DeleteCluster.vue';
 import ClusterLinks from './faults/ClusterLinks.vue';
@@ -24,13 +21,8 @@ import ChangeEtcd from './upgrade/ChangeEtcd.vue';
 import { useNodes } from './node/use-nodes';
 import NameDialog from './NameDialog.vue';
 
-/** The dialogs and the commands of the area, there once for the window whatever area is shown. */
+/** The dialogs of the area, there once for the window whatever area is shown. */
 const clusters = useClusters();
-registerLocalCommands();
-provideLocalRemedies();
-watch(restoreRequest, (request) => {
-  if (request) clusters.asking = { about: 'restore', cluster: request.cluster };
-});
 
 const asked = computed(() => clusters.clusters.find(({ id }) => id === clusters.asking?.cluster) ?? null);
 const { cluster: shown, nodes, health, hasQuorum } = useNodes();

@@ -1,8 +1,8 @@
 import { ScrollText } from '@lucide/vue';
 import type { Area } from '../../navigation/area';
-import LogsPanel from './LogsPanel.vue';
+import { deferred } from '../../navigation/deferred';
 
 export const logsArea: Area = {
   id: 'logs',
-  panel: { title: 'shell.panel.logs', icon: ScrollText, needsCluster: true, component: LogsPanel },
+  panel: { title: 'shell.panel.logs', icon: ScrollText, needsCluster: true, component: deferred(() => import('./LogsPanel.vue')) },
 };

@@ -1,9 +1,9 @@
 import { SquareTerminal } from '@lucide/vue';
 import type { Area } from '../../navigation/area';
+import { deferred } from '../../navigation/deferred';
 import { renderless } from '../../navigation/renderless';
 import { provideTerminals } from '../../navigation/terminal-input';
 import { useTerminals } from './open-terminals';
-import TerminalPanel from './TerminalPanel.vue';
 
 export const terminalArea: Area = {
   id: 'terminal',
@@ -11,7 +11,7 @@ export const terminalArea: Area = {
     title: 'shell.panel.terminal',
     icon: SquareTerminal,
     needsCluster: true,
-    component: TerminalPanel,
+    component: deferred(() => import('./TerminalPanel.vue')),
   },
   always: renderless(() =>
     provideTerminals({

@@ -57,7 +57,7 @@ watch(open, (now) => {
   tried.value = false;
   // Earlier input is kept, except for the name, which may be taken by now.
   void suggest();
-});
+}, { immediate: true });
 
 /** Fills in a free name unless the user typed one meanwhile. If the suggestion fails, the user fills in the field. */
 async function suggest(): Promise<void> {
