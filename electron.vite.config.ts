@@ -9,6 +9,9 @@ const shared = { '@shared': resolve('src-shared') };
 /** Native parts that `ws` and `ssh2` try to load, and work without. No package has them. */
 const SPEED_UPS = ['bufferutil', 'utf-8-validate', 'cpu-features', /sshcrypto\.node$/];
 
+/** grpc-js asks for it only to serve channelz and to read ORCA's load reports. It would be a seventh of the engine. */
+const GRPC_SERVER_PART = '@grpc/proto-loader';
+
 /** Less to parse at each start. Names stay, so that the details of an unexpected error can be read. */
 const minify = { compress: true, mangle: false };
 
@@ -39,7 +42,8 @@ export default defineConfig({
           cli: resolve('src-cli/main.ts'),
           background: resolve('src-main/background/main.ts'),
         },
-        external: ['electron', '@lydell/node-pty', ...SPEED_UPS],
+        external: ['electron', '@lydell/node-pty', ...SPEED_UPS, GRPC_SERVER_PART],
+        transform: { inject: { FormData: [resolve('src-main/rpc/light-form-data.ts'), 'LightFormData'] } },
         output: {
           format: 'cjs',
           entryFileNames: '[name].js',

@@ -98,11 +98,6 @@ function retainWithConnections(
   parts.add(remotes.state.onChange(retain));
 }
 
-/** Waits for an engine that is still starting, then disposes of it. */
-export function disposeWhenStarted(starting: Promise<Engine>): Disposable {
-  return { dispose: () => starting.then((engine) => engine.dispose()).catch(() => undefined) };
-}
-
 /** Stops waiting, and logs it, when a part does not end in time: a host that quits must not hang. */
 async function disposeWithin(limitMs: number, ending: Promise<unknown>, log: Log): Promise<void> {
   let timer: NodeJS.Timeout | undefined;

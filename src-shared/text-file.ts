@@ -1,4 +1,4 @@
-import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-browser.js';
+import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-lite.js';
 
 /**
  * The decoder for a file that begins with `start`: UTF-16 if a byte order mark says so, otherwise UTF-8. It drops the

@@ -20,14 +20,14 @@ const say = texts.serve;
 export async function serve(invocation: Invocation<ServeFlags>): Promise<number> {
   const { options, output, signal, parts } = invocation;
   const { port = 0, host = port === 0 ? null : '127.0.0.1', terminal = false } = options;
-  const { engine, ...served } = await startBrowserHost({ port, host, terminal }, parts).catch(
-    (error: unknown) => {
-      throw whyNotStarted(error, options);
-    },
-  );
+  const refuse = (error: unknown) => {
+    throw whyNotStarted(error, options);
+  };
+  const { startEngine, ...served } = await startBrowserHost({ port, host, terminal }, parts).catch(refuse);
   await output.result({ ...served, pid: process.pid }, () => say.at(served.url));
   if (process.stdout.isTTY) output.note(say.howToStop);
   if (options.open && !signal.aborted) await openBrowser(served.url, invocation);
+  const engine = await startEngine().catch(refuse);
   if (!signal.aborted) await once(signal, 'abort');
   const { ending, staying } = engine.running();
   if (!output.isJson) output.line(say.stopping(ending, staying));

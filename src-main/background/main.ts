@@ -15,8 +15,8 @@ async function main(dataFolder: string): Promise<void> {
   for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.on(signal, () => end());
   try {
     const host = { ...headlessHost(__dirname, false), kind: 'background' } as const;
-    const { engine, clients, log } = await startHost(dataFolder, host, store);
-    const { hasRunningCluster } = await engine;
+    const { startEngine, clients, log } = await startHost(dataFolder, host, store);
+    const { hasRunningCluster } = await startEngine();
     let isAwaited = true;
     const endIfNotNeeded = () => {
       if (!isNeeded({ clients: clients.value, isAwaited, hasRunningCluster: hasRunningCluster.value })) end();

@@ -52,7 +52,7 @@ async function start(): Promise<void> {
   app.on('session-created', refuseDictionaries);
   await app.whenReady();
   const staticFiles = await readStaticFiles(join(__dirname, '..', 'renderer'));
-  const { log, settings, language, engine } = await startHost(dataFolder, capabilities(), store);
+  const { log, settings, language, engine, startEngine } = await startHost(dataFolder, capabilities(), store);
   servePage(staticFiles, log);
   guardSession(session.defaultSession);
   followTheme(settings.state, store);
@@ -64,7 +64,7 @@ async function start(): Promise<void> {
     ),
   );
   openWindows(log, quit, language);
-  quit.guard(await engine);
+  quit.guard(await startEngine());
 }
 
 function openWindows(log: Log, quit: Quit, language: Live<Language>): void {

@@ -10,7 +10,7 @@ import type { Live } from '../base/live';
 import { type Log, withRateLimit } from '../base/log';
 import type { Role } from '../control/protocol';
 import { ControlServer } from '../control/server';
-import { disposeWhenStarted, type Engine, startEngine } from '../engine';
+import type { Engine } from '../engine';
 import { SettingsStore } from '../settings/settings';
 import { followLanguage } from './follow-language';
 import { takeDataFolder } from './take-folder';
@@ -21,15 +21,17 @@ export interface StartedHost {
   readonly settings: SettingsStore;
   /** What the host's own texts are in. */
   readonly language: Live<Language>;
-  /** Still starting, so that a window can load meanwhile. */
+  /** Settles after `startEngine`. */
   readonly engine: Promise<Engine>;
+  /** Loads the engine, which blocks the thread, and returns `engine`. Open the window first, so that it loads meanwhile. */
+  readonly startEngine: () => Promise<Engine>;
   /** Who is connected to the control socket. */
   readonly clients: Live<readonly Role[]>;
 }
 
 /**
- * Does what every host does: takes the data folder, opens its log, starts the engine and serves it to commands. Adds all of
- * that to `store`. Fails as `takeDataFolder`.
+ * Does what every host does: takes the data folder, opens its log, and listens for commands. Adds all of that, and the
+ * engine, to `store`. Fails as `takeDataFolder`.
  */
 export async function startHost(
   dataFolder: string,
@@ -41,10 +43,17 @@ export async function startHost(
   logUncaughtErrors(log);
   const settings = new SettingsStore(dataFolder, log);
   const language = await followLanguage(settings.state, store, host.language);
-  const engine = startEngine({ dataFolder, settings, host, log });
-  // The caller reports a failure, which can come before this function returns.
-  engine.catch(() => undefined);
-  store.add(disposeWhenStarted(engine));
+  let starting: Promise<Engine> | undefined;
+  let settle: (started: Promise<Engine>) => void;
+  const engine = new Promise<Engine>((resolve) => (settle = resolve));
+  const startEngine = () => {
+    if (store.disposed) return engine;
+    starting ??= import('../engine').then((loaded) => loaded.startEngine({ dataFolder, settings, host, log }));
+    settle(starting);
+    return engine;
+  };
+  // The caller of `startEngine` reports a failure.
+  store.defer(() => starting?.then((started) => started.dispose()).catch(() => undefined));
   // Disposed of before the engine, so that a closing engine gets no more requests.
   const control = store.add(new ControlServer({ dataFolder, host, engine }));
   await control.listen().catch((error: unknown) => {
@@ -52,5 +61,5 @@ export async function startHost(
     // Some file systems have no sockets, and the window works without one.
     log.error('commands cannot reach this engine', { reason: errorText(error) });
   });
-  return { folder, log, settings, language, engine, clients: control.clients };
+  return { folder, log, settings, language, engine, startEngine, clients: control.clients };
 }

@@ -21,17 +21,18 @@ export interface BrowserHost {
   readonly url: string;
   readonly port: number;
   readonly dataFolder: string;
-  readonly engine: Engine;
+  /** Pages and commands wait for this. */
+  readonly startEngine: () => Promise<Engine>;
 }
 
 /** Serves the app to browsers until `store` is disposed of. Fails as `startHost`, and with the system's error for an address. */
 export async function startBrowserHost(options: ServeOptions, store: DisposableStore): Promise<BrowserHost> {
   const staticFiles = await readStaticFiles(join(__dirname, '..', 'renderer'));
   const host = headlessHost(__dirname, options.terminal);
-  const { folder, log, engine: starting } = await startHost(dataFolderPath(), host, store);
-  const engine = await starting;
+  const { folder, log, engine, startEngine } = await startHost(dataFolderPath(), host, store);
+  const router = engine.then((started) => started.router);
   // Disposed of before the engine, so that a closing engine gets no more requests.
-  const { url, port } = store.add(await startServer({ ...options, router: engine.router, staticFiles, log }));
+  const { url, port } = store.add(await startServer({ ...options, router, staticFiles, log }));
   await folder.tellAddress(url);
-  return { url, port, dataFolder: folder.path, engine };
+  return { url, port, dataFolder: folder.path, startEngine };
 }

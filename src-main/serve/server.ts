@@ -12,7 +12,8 @@ import { listenAt, listenAtNewOrigin } from './listen';
 import { serveSockets } from './sockets';
 
 export interface ServerOptions {
-  readonly router: ServedRouter;
+  /** Pages load meanwhile, and their sockets wait. The host reports a failure. */
+  readonly router: ServedRouter | Promise<ServedRouter>;
   readonly staticFiles: ReadonlyMap<string, StaticFile>;
   /** An IP address; null for an origin of its own on any free port: see `listenAtNewOrigin`. */
   readonly host: string | null;

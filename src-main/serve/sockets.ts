@@ -34,7 +34,7 @@ const MAX_AUDIENCE_MESSAGE_BYTES = 4096;
 /** Serves the contract on the WebSocket at '/rpc', to our pages with a key. */
 export function serveSockets(
   server: Server,
-  router: ServedRouter,
+  router: ServedRouter | Promise<ServedRouter>,
   {
     access,
     downloads,
@@ -58,9 +58,10 @@ export function serveSockets(
     });
   const presenters = taking(MAX_MESSAGE_BYTES);
   const audience = taking(MAX_AUDIENCE_MESSAGE_BYTES);
-  const handler = new RPCHandler(router, wire);
+  const handling = Promise.resolve(router).then((served) => new RPCHandler(served, wire));
+  handling.catch(() => undefined);
 
-  const accept = (socket: WebSocket, request: IncomingMessage) => {
+  const acceptFor = (handler: Awaited<typeof handling>) => (socket: WebSocket, request: IncomingMessage) => {
     const isAudience = access.isAudience(request);
     socket.on('error', (error) => log.warn('a connection failed', { reason: error.message }));
     if (!isAudience) socket.send(greetingOf(access.countersign));
@@ -93,9 +94,14 @@ export function serveSockets(
       refuse(socket, path !== '/rpc' ? 404 : refusal === 'no-session' ? 401 : 403);
       return;
     }
-    if (!access.isAudience(request)) presenters.handleUpgrade(request, socket, head, accept);
-    else if (audience.clients.size < MAX_CONNECTIONS) audience.handleUpgrade(request, socket, head, accept);
-    else refuse(socket, 503);
+    // Nothing else listens for errors until the socket is upgraded.
+    const end = () => socket.destroy();
+    socket.on('error', end);
+    handling.then(acceptFor).then((accept) => {
+      if (!access.isAudience(request)) presenters.handleUpgrade(request, socket, head, accept);
+      else if (audience.clients.size < MAX_CONNECTIONS) audience.handleUpgrade(request, socket, head, accept);
+      else refuse(socket, 503);
+    }, end);
   };
   server.on('upgrade', upgrade);
   store.defer(() => void server.off('upgrade', upgrade));

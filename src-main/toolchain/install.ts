@@ -12,8 +12,7 @@ import { downloadFile, downloadText, isThere } from './download';
 import type { Prober } from './probe';
 import type { Release } from './release';
 import { readSums, withoutLogin } from './release';
-import type { Target } from './target';
-import { programName, unpack } from './unpack';
+import { programName, type Target } from './target';
 
 /** Folders with this prefix are incomplete. */
 const STAGING = '.staging-';
@@ -57,6 +56,7 @@ export async function installRelease(
     step('unpacking', {});
     const programs = join(staging, 'programs');
     await withFileFailures(folder, 'write', () => mkdir(programs));
+    const { unpack } = await import('./unpack');
     await unpack(archive, release, target, programs, signal);
     throwIfCancelled(signal);
     step('installing', {});

@@ -62,3 +62,8 @@ export function readHeader(bytes: Buffer): Target | 'script' | null {
 export function sameTarget(a: Target, b: Target): boolean {
   return a.system === b.system && a.machine === b.machine;
 }
+
+/** The file name of a program on that system. */
+export function programName(name: string, target: Target): string {
+  return target.system === 'windows' ? `${name}.exe` : name;
+}

@@ -14,7 +14,7 @@ import { truncated } from '../base/bytes/truncate';
 import { renamePath } from '../base/files/rename';
 import { headerOf, wrongArchitecture } from './probe';
 import type { Release } from './release';
-import type { Target } from './target';
+import { programName, type Target } from './target';
 import { sameTarget } from './target';
 
 /** The programs taken from an archive; before 3.5 there is no etcdutl. */
@@ -68,11 +68,6 @@ export async function unpack(
     const failure = OF_NAMES.has(systemErrorCode(error)) ? error : fileFailure(error, folder, 'write');
     throw failure instanceof Failure ? failure : unusable(release, reasonOf(error), error);
   }
-}
-
-/** The file name of a program on that system. */
-export function programName(name: string, target: Target): string {
-  return target.system === 'windows' ? `${name}.exe` : name;
 }
 
 /** Something in the archive that is not as it should be. */
