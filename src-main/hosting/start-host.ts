@@ -48,7 +48,9 @@ export async function startHost(
   const engine = new Promise<Engine>((resolve) => (settle = resolve));
   const startEngine = () => {
     if (store.disposed) return engine;
-    starting ??= import('../engine').then((loaded) => loaded.startEngine({ dataFolder, settings, host, log }));
+    starting ??= import('../engine').then((loaded) =>
+      loaded.startEngine({ dataFolder, settings, host, log }),
+    );
     settle(starting);
     return engine;
   };

@@ -8,7 +8,10 @@ import UnreadConnections from './UnreadConnections.vue';
 export const connectionsArea: Area = {
   id: 'connections',
   always: ConnectionRequests,
-  dialogs: deferred(() => import('./ConnectionDialogs.vue'), () => useRemotes().asking !== null),
+  dialogs: deferred(
+    () => import('./ConnectionDialogs.vue'),
+    () => useRemotes().asking !== null,
+  ),
   clusterKind: remoteKind,
   notice: UnreadConnections,
 };

@@ -16,17 +16,17 @@ function refusesUserOf({ endpoints, user }: RemoteConnection, { code, data }: Fa
 
 /** Gives the failures of the current connection their buttons. */
 export function provideConnectionRemedies(): void {
-const remotes = useRemotes();
-const current = useConnection();
-provideRemedies((failure) => {
-  const { remote } = current;
-  if (remote && !remotes.asking && refusesUserOf(remote, failure))
-    return {
-      label: t('connections.remote.signIn'),
-      run: () => (remotes.asking = { about: 'signIn', id: remote.id }),
-    };
-  if (remote && failure.code === 'DIFFERENT_CLUSTERS' && shownArea.value !== 'members')
-    return { label: t('connections.remote.clusters.show'), run: () => openClusterTab('overview') };
-  return null;
-});
+  const remotes = useRemotes();
+  const current = useConnection();
+  provideRemedies((failure) => {
+    const { remote } = current;
+    if (remote && !remotes.asking && refusesUserOf(remote, failure))
+      return {
+        label: t('connections.remote.signIn'),
+        run: () => (remotes.asking = { about: 'signIn', id: remote.id }),
+      };
+    if (remote && failure.code === 'DIFFERENT_CLUSTERS' && shownArea.value !== 'members')
+      return { label: t('connections.remote.clusters.show'), run: () => openClusterTab('overview') };
+    return null;
+  });
 }

@@ -4,5 +4,9 @@ import { deferred } from '../../navigation/deferred';
 
 export const etcdctlArea: Area = {
   id: 'etcdctl',
-  panel: { title: 'shell.panel.etcdctl', icon: SquareChevronRight, component: deferred(() => import('./EtcdctlPanel.vue')) },
+  panel: {
+    title: 'shell.panel.etcdctl',
+    icon: SquareChevronRight,
+    component: deferred(() => import('./EtcdctlPanel.vue')),
+  },
 };

@@ -7,7 +7,12 @@ import { useKeys } from './view/store';
 
 export const keysArea: Area = {
   id: 'keys',
-  view: { place: 'rail', title: 'keys.title', icon: KeyRound, component: deferred(() => import('./KeysArea.vue')) },
+  view: {
+    place: 'rail',
+    title: 'keys.title',
+    icon: KeyRound,
+    component: deferred(() => import('./KeysArea.vue')),
+  },
   always: renderless(() => {
     registerKeyCommands();
     // It guards the edits that other areas leave, even if Keys was never opened.

@@ -119,6 +119,13 @@ function endLastCopy(): void {
       :submit="t('local.lastCopy.submit')"
       @confirm="endLastCopy"
     />
+    <UiConfirm
+      v-bind="isOpen('share')"
+      :title="t('local.share.title', { name: asked.name })"
+      :text="t('local.share.text')"
+      :submit="t('local.share.submit')"
+      @confirm="clusters.setShared(asked.id, true)"
+    />
     <DeleteCluster v-bind="isOpen('remove')" :cluster="asked" />
   </template>
 </template>

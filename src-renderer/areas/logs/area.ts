@@ -4,5 +4,10 @@ import { deferred } from '../../navigation/deferred';
 
 export const logsArea: Area = {
   id: 'logs',
-  panel: { title: 'shell.panel.logs', icon: ScrollText, needsCluster: true, component: deferred(() => import('./LogsPanel.vue')) },
+  panel: {
+    title: 'shell.panel.logs',
+    icon: ScrollText,
+    needsCluster: true,
+    component: deferred(() => import('./LogsPanel.vue')),
+  },
 };

@@ -6,6 +6,11 @@ import { registerUpdateCommand } from './updates';
 
 export const settingsArea: Area = {
   id: 'settings',
-  view: { place: 'top', title: 'settings.title', icon: Settings, component: deferred(() => import('./SettingsArea.vue')) },
+  view: {
+    place: 'top',
+    title: 'settings.title',
+    icon: Settings,
+    component: deferred(() => import('./SettingsArea.vue')),
+  },
   always: renderless(registerUpdateCommand),
 };

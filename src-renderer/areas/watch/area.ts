@@ -7,5 +7,11 @@ import { useAlerts } from './alerts/alerts';
 export const watchArea: Area = {
   id: 'watch',
   always: renderless(useAlerts),
-  view: { place: 'rail', title: 'watch.title', icon: Eye, needsCluster: true, component: deferred(() => import('./WatchArea.vue')) },
+  view: {
+    place: 'rail',
+    title: 'watch.title',
+    icon: Eye,
+    needsCluster: true,
+    component: deferred(() => import('./WatchArea.vue')),
+  },
 };

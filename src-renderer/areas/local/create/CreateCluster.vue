@@ -51,13 +51,17 @@ const tried = ref(false);
 const failed = shallowRef<{ readonly error: unknown; readonly draft: Draft } | null>(null);
 const named = ref(false);
 
-watch(open, (now) => {
-  if (!now) return;
-  failed.value = null;
-  tried.value = false;
-  // Earlier input is kept, except for the name, which may be taken by now.
-  void suggest();
-}, { immediate: true });
+watch(
+  open,
+  (now) => {
+    if (!now) return;
+    failed.value = null;
+    tried.value = false;
+    // Earlier input is kept, except for the name, which may be taken by now.
+    void suggest();
+  },
+  { immediate: true },
+);
 
 /** Fills in a free name unless the user typed one meanwhile. If the suggestion fails, the user fills in the field. */
 async function suggest(): Promise<void> {
