@@ -108,7 +108,7 @@ registerCommands(() =>
     </div>
   </section>
   <p v-else-if="!isAudience" class="shrink-0 px-3 pb-2 text-base">
-    <UiButton variant="primary" :icon="ListChecks" @click="openArea('drills')">{{
+    <UiButton variant="ghost" :icon="ListChecks" @click="openArea('drills')">{{
       t('drills.invite')
     }}</UiButton>
   </p>
