@@ -2,10 +2,11 @@
 import type { LinkFault } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
 import { halvesOf } from '@shared/local/sides';
-import { ShieldCheck, ShieldX } from '@lucide/vue';
+import { Crown, ShieldCheck, ShieldX } from '@lucide/vue';
 import { computed, ref, shallowRef, useId, watch } from 'vue';
 import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
+import { useMembers } from '../../../members/members';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiSegmented from '../../../ui/form/UiSegmented.vue';
 import UiDialog from '../../../ui/overlays/UiDialog.vue';
@@ -22,6 +23,7 @@ const { cluster, voters } = defineProps<{
 }>();
 const open = defineModel<boolean>('open', { required: true });
 const clusters = useClusters();
+const members = useMembers();
 const form = useId();
 
 const GROUPS = ['A', 'B', 'C'] as const;
@@ -72,6 +74,9 @@ async function confirm(): Promise<void> {
           :options="GROUPS.map((group) => ({ value: group, label: group }))"
           @update:model-value="(group) => (groupOf[name] = group)"
         />
+        <span v-if="name === members.state?.leader?.name" class="flex items-center gap-1 text-leader">
+          <Crown class="size-4" aria-hidden="true" />{{ t('members.role.leader') }}
+        </span>
       </div>
       <ul class="mt-2 flex flex-col gap-1" aria-live="polite">
         <li v-for="side in sides" :key="side.names.join()" class="flex items-center gap-1.5">
