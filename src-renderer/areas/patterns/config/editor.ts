@@ -16,6 +16,7 @@ import { engine } from '../../../rpc/engine';
 import { type Sender, asConfirmed } from '../../../rpc/wire';
 import { askBeforeLeaving } from '../../../ui/form/unsaved';
 import { showToast } from '../../../ui/overlays/toast';
+import { withBreakSigns } from '../../../values/line-breaks';
 import { formatNumber, sharedStart, shortened } from '../../../words/format';
 import { useMasks } from './masks';
 import { useEntries } from './entries';
@@ -160,7 +161,7 @@ export function useConfigEditor(connection: ConnectionRef, prefix: string, state
   /** A value in a few words, without its secrets while those are masked. A long one begins near its first difference from `other`. */
   function briefly(value: string | null, longest = 60, other: string | null = null): string {
     if (!value) return t(value === null ? 'patterns.history.none' : 'patterns.history.blank');
-    const readable = (each: string) => (isMasked.value && maskedOf(each)) || each;
+    const readable = (each: string) => withBreakSigns((isMasked.value && maskedOf(each)) || each);
     const text = readable(value);
     const same = other && other !== value && text.length > longest ? sharedStart(text, readable(other)) : 0;
     return shortened(same > longest / 2 ? `…${text.slice(same - longest / 4)}` : text, longest);
