@@ -14,11 +14,12 @@ import * as v from 'valibot';
 import { type EngineClient, withEngine } from '../../src-main/control/client';
 import { failureOf } from '../../src-renderer/rpc/failure';
 import type { Invocation, Run } from '../frame/action';
-import { CommandError, FINDING, FINE } from '../frame/exit';
+import { CommandError, COULD_NOT_RUN, FINDING, FINE } from '../frame/exit';
+import { problemOf } from '../frame/problem';
 import { texts } from '../texts/index';
 import { type ClusterOptions, named } from './choose-cluster';
 import { obtainEtcd, runsEtcd } from './choose-etcd';
-import { clustersOf, until } from './live';
+import { clustersOf, current, until } from './live';
 import { type Observed, settle } from './settle';
 import { failedNodes, storyOf } from './story';
 import { endpointsOf, hasQuorum, summaryOf } from './summary';
@@ -27,6 +28,8 @@ import { DEFAULT_NAME } from './words';
 const words = texts.clusters.up;
 /** Enough to turn authentication on, on a busy machine. Milliseconds. */
 const AUTH_MS = 30_000;
+/** The engine has the list of clusters at hand. Milliseconds. */
+const LOOK_MS = 2000;
 
 interface Options extends ClusterOptions {
   readonly nodes?: number;
@@ -42,14 +45,21 @@ export const up: Run<Options> = async (invocation) => {
     throw new CommandError('USAGE', words.badName(MAX_NAME_LENGTH));
 
   const observed = await withEngine(async (engine) => {
-    await bringUp(engine, name, invocation).catch((error: unknown) => {
-      // Another `up` came first.
-      const code = failureOf(error)?.code;
-      if (code !== 'NAME_TAKEN' && code !== 'BUSY') throw error;
-      return bringUp(engine, name, invocation);
-    });
-    return withAuthOn(engine, await settle(engine, name, invocation), invocation.signal);
+    const start = () => bringUp(engine, name, invocation);
+    try {
+      await start().catch((error: unknown) => {
+        // Another `up` came first.
+        const code = failureOf(error)?.code;
+        if (code !== 'NAME_TAKEN' && code !== 'BUSY') throw error;
+        return start();
+      });
+      return await withAuthOn(engine, await settle(engine, name, invocation), invocation.signal);
+    } catch (error) {
+      await tellWhatRuns(engine, name, error, invocation);
+      return null;
+    }
   });
+  if (!observed) return COULD_NOT_RUN;
   const { cluster, report } = observed;
   const endpoints = endpointsOf(cluster);
   const isUp = hasQuorum(report.health) && failedNodes(cluster).length === 0 && !cluster.awaitsAuth;
@@ -60,11 +70,30 @@ export const up: Run<Options> = async (invocation) => {
         ...(isUp ? [words.isUp(cluster.name, endpoints.length, cluster.version)] : []),
         ...storyOf(observed),
         words.endpoints(endpoints),
-        ...(cluster.security === 'none' ? [] : [words.credentials(cluster.name)]),
+        words.use(cluster.name),
+        words.runsUntil(cluster.name),
       ].join('\n'),
   );
   return isUp ? FINE : FINDING;
 };
+
+/**
+ * Nodes that have started outlast a failed or interrupted command, so the user must hear of them. Prints the failure with
+ * that news, or throws `error` for the frame to report.
+ */
+async function tellWhatRuns(engine: EngineClient, name: string, error: unknown, { output, signal }: Invocation<Options>): Promise<void> {
+  const state = await current(clustersOf(engine), AbortSignal.timeout(LOOK_MS)).catch(() => null);
+  const cluster = named(state?.clusters ?? [], name);
+  const running = cluster?.nodes.filter(isAlive).length ?? 0;
+  if (signal.aborted && (running > 0 || cluster?.busy)) output.note(words.stillRuns(name));
+  const failure = failureOf(error);
+  if (signal.aborted || !failure) throw error;
+  const problem = problemOf(error);
+  // The window's advice names only a menu.
+  const advice = failure.code === 'NODE_PORT_TAKEN' && failure.data.by === null ? words.portTaken : problem.next;
+  const next = [advice, running > 0 ? words.partlyRuns(name, running) : ''];
+  output.problem({ ...problem, next: next.filter(Boolean).join('\n') });
+}
 
 /** Waits until a cluster with a password asks for it, so that a script never finds it open. */
 async function withAuthOn(engine: EngineClient, observed: Observed, signal: AbortSignal): Promise<Observed> {

@@ -1,6 +1,8 @@
+import { once } from 'node:events';
 import { readdir, rm } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { startServer } from '../support/app/served-app';
 import { startCli } from '../support/cli';
 import { firstEtcd } from '../support/etcd/etcd';
@@ -169,3 +171,24 @@ it('logs prints a stopped node, and follows a running one into the engine of a w
   expect((await ended).code).toBe(130);
   expect(wins()).toBe(3);
 }, 120_000);
+
+it('“up” says which nodes it leaves running when a port is taken', async () => {
+  const { quorate, json } = await shellUser();
+  const [first = ''] = (await json('up')).endpoints;
+  await quorate('down');
+  const other = createServer((socket) => socket.destroy()).listen(Number(new URL(first).port), '127.0.0.1');
+  onTestFinished(() => void other.close());
+  await once(other, 'listening');
+  const { code, stderr } = await quorate('up');
+  expect(code).toBe(2);
+  expect(stderr).toMatch(/is in use.*quorate open.*still has 2 nodes running.*quorate down/s);
+});
+
+it('“up” says that its nodes go on after Ctrl+C', async () => {
+  const { onTerminal } = await shellUser();
+  const up = onTerminal('up');
+  await until('the cluster starts', () => up.screen().includes('Starting default'));
+  up.type('\x03');
+  expect(await up.ended).toBe(130);
+  expect(up.screen()).toContain('quorate down --name default');
+});
