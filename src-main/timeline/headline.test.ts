@@ -103,6 +103,7 @@ it.each<[string, Scene, Partial<Record<keyof Election, unknown>>]>([
     [...stepsDown, [2100, 'a', cutOff], ...won],
     { ...lost('unknown'), afterMs: null },
   ],
+  ['a hand-over', [[2790, 'a', { kind: 'hands-over', peer: 'b', term: '2' }], ...won], { isHandover: true }],
   ['a kill after the election', [...won, [3000, 'a', killed]], { ...lost('unknown'), afterMs: null }],
   [
     'a higher term',

@@ -10,6 +10,8 @@ it.each<[RegExp, Headline]>([
   [/^n3 was killed at .*; n1 has led since /, { ...elected, afterMs: null }],
   [/^n1 has led since .* \(term 7\)$/, { ...elected, lost: null, afterMs: null }],
   [/^n3 stopped leading; n1 has led since /, { ...elected, ...unknown('n3') }],
+  [/^n3 handed over to n1 at /, { ...elected, ...unknown('n3'), isHandover: true }],
+  [/^n1 has led since /, { ...elected, ...unknown('n3'), isHandover: true, isSettled: true }],
   [/^n1 has led again since /, { ...elected, ...unknown('n1') }],
   [
     /^n3 had a higher term, which forced an election; n1 leads now/,

@@ -27,7 +27,7 @@ const PLAIN = {
 /** The headline in words. Once the previous leader is back, its loss is told only while the election `isNews`. */
 export function headlineWords(headline: Headline, isNews = false): HeadlineWords {
   if (headline.kind !== 'elected') return { text: stateText(headline) };
-  const isOld = headline.isSettled && headline.afterMs !== null && !isNews;
+  const isOld = headline.isSettled && (headline.afterMs !== null || headline.isHandover) && !isNews;
   return electedWords(isOld ? { ...headline, lost: null } : headline);
 }
 
@@ -51,9 +51,10 @@ function stateText(headline: Exclude<Headline, { kind: 'elected' }>): string {
   return t(PLAIN[headline.kind]);
 }
 
-function electedWords({ leader, term, at, lost, forcedBy, afterMs }: Election): HeadlineWords {
+function electedWords({ leader, term, at, lost, forcedBy, isHandover, afterMs }: Election): HeadlineWords {
   const named = { leader, at: formatClock(at, true), term: formatNumber(term) };
   if (forcedBy !== null) return { text: t('local.story.forced', { ...named, node: forcedBy }) };
+  if (lost && isHandover) return { text: t('local.story.handedOver', { ...named, node: lost.node }) };
   const again = lost?.node === leader;
   if (!lost || afterMs === null) {
     const elected = t(again ? 'local.story.electedAgain' : 'local.story.elected', named);

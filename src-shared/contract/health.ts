@@ -95,6 +95,8 @@ const election = v.object({
   lost: v.nullable(loss),
   /** The node whose higher term made the previous leader step down. */
   forcedBy: v.nullable(v.string()),
+  /** Whether the previous leader gave its place to this one, and stayed. */
+  isHandover: v.boolean(),
   /** From the loss to the election; null when that is not known. */
   afterMs: v.nullable(v.number()),
   /** Whether the cluster may have had no quorum meanwhile, so that most of that time was no election. */

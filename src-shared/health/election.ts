@@ -39,6 +39,7 @@ export function electionOf(
     at: isoOf(win.at),
     lost: node === null ? null : { node, how, at: isoOf(from) },
     forcedBy: fall?.fact.kind === 'toppled' ? fall.fact.peer : null,
+    isHandover: !fall && own.some(({ fact }) => fact.kind === 'hands-over'),
     afterMs: isTimed ? Math.round((win.at - from) / 1000) : null,
     lackedQuorum:
       story.kind === 'no-quorum' ||

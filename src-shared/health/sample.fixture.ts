@@ -71,6 +71,7 @@ export const sampleElection: Election = {
   at: '2026-11-23T15:11:17.400Z',
   lost: { node: 'n3', how: 'killed', at: killed.at },
   forcedBy: null,
+  isHandover: false,
   afterMs: 1340,
   lackedQuorum: false,
   isSettled: false,
