@@ -117,7 +117,6 @@ export const clusters = {
     use: (name: string) => `To use etcdctl with it, run: eval "$(quorate env --name ${typed(name)})"`,
     runsUntil: (name: string) => `It runs until you run: quorate down --name ${typed(name)}`,
     portTaken: 'Free that port, or run “quorate open” and choose “Change ports…” in the node’s menu.',
-    credentials: (name: string) => `For its credentials, run: eval "$(quorate env --name ${typed(name)})"`,
     otherEtcd: (name: string, has: string, wanted: string) =>
       `The cluster “${name}” exists and runs etcd ${has}, not ${wanted}.`,
     otherNext: (name: string) =>

@@ -113,7 +113,6 @@ export const clusters = {
     use: (name) => `如需用 etcdctl 访问，请运行：eval "$(quorate env --name ${typed(name)})"`,
     runsUntil: (name) => `它会一直运行，停止请用：quorate down --name ${typed(name)}`,
     portTaken: '请释放该端口，或运行“quorate open”并在节点菜单中选择“更改端口…”。',
-    credentials: (name) => `如需获取凭据，请运行：eval "$(quorate env --name ${typed(name)})"`,
     otherEtcd: (name, has, wanted) => `集群“${name}”已存在，运行的是 etcd ${has}，而不是 ${wanted}。`,
     otherNext: (name) =>
       `请去掉该参数、换一个 --name，或用“quorate down --delete --name ${typed(name)}”删除它。`,
