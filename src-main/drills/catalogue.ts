@@ -37,7 +37,7 @@ function secondsOfAction(action: DrillAction, { nodes, cluster }: DrillScript): 
   if (expect === 'new-leader' || expect === 'no-leader') return (1.5 * cluster.electionMs) / 1000;
   if (expect === 'no-writes' || action.read) return 2;
   if (restart ?? replace) return 3 * ((restart ?? replace) === 'all' ? nodes : 1);
-  return write ? write / 1000 : 0.5;
+  return write ? write / 300 : 0.5;
 }
 
 function sum(numbers: readonly number[]): number {

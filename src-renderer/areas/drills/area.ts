@@ -10,5 +10,6 @@ export const drillsArea: Area = {
     icon: ListChecks,
     component: defineAsyncComponent(() => import('./DrillsArea.vue')),
   },
+  ofCluster: { belowRing: defineAsyncComponent(() => import('./DrillStrip.vue')) },
   onStage: { below: defineAsyncComponent(() => import('./DrillStage.vue')) },
 };
