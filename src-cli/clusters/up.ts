@@ -81,7 +81,12 @@ export const up: Run<Options> = async (invocation) => {
  * Nodes that have started outlast a failed or interrupted command, so the user must hear of them. Prints the failure with
  * that news, or throws `error` for the frame to report.
  */
-async function tellWhatRuns(engine: EngineClient, name: string, error: unknown, { output, signal }: Invocation<Options>): Promise<void> {
+async function tellWhatRuns(
+  engine: EngineClient,
+  name: string,
+  error: unknown,
+  { output, signal }: Invocation<Options>,
+): Promise<void> {
   const state = await current(clustersOf(engine), AbortSignal.timeout(LOOK_MS)).catch(() => null);
   const cluster = named(state?.clusters ?? [], name);
   const running = cluster?.nodes.filter(isAlive).length ?? 0;
@@ -90,7 +95,8 @@ async function tellWhatRuns(engine: EngineClient, name: string, error: unknown, 
   if (signal.aborted || !failure) throw error;
   const problem = problemOf(error);
   // The window's advice names only a menu.
-  const advice = failure.code === 'NODE_PORT_TAKEN' && failure.data.by === null ? words.portTaken : problem.next;
+  const advice =
+    failure.code === 'NODE_PORT_TAKEN' && failure.data.by === null ? words.portTaken : problem.next;
   const next = [advice, running > 0 ? words.partlyRuns(name, running) : ''];
   output.problem({ ...problem, next: next.filter(Boolean).join('\n') });
 }

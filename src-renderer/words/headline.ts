@@ -54,7 +54,7 @@ function stateText(headline: Exclude<Headline, { kind: 'elected' }>): string {
 function electedWords({ leader, term, at, lost, forcedBy, isHandover, afterMs }: Election): HeadlineWords {
   const named = { leader, at: formatClock(at, true), term: formatNumber(term) };
   if (forcedBy !== null) return { text: t('local.story.forced', { ...named, node: forcedBy }) };
-  if (lost && isHandover) return { text: t('local.story.handedOver', { ...named, node: lost.node }) };
+  if (lost && isHandover) return { text: t('timeline.handedOver', { ...named, node: lost.node }) };
   const again = lost?.node === leader;
   if (!lost || afterMs === null) {
     const elected = t(again ? 'local.story.electedAgain' : 'local.story.elected', named);
