@@ -3,13 +3,6 @@ import type { EtcdClient } from '../client/client';
 import { isWithin } from '../ranges';
 import type { Completed, EventAssembler } from './event-assembler';
 
-/**
- * How many events a listener gets in one call, and with how many bytes of keys and values, until it is full. It takes them in about
- * a millisecond, which may come on top of a slice.
- */
-const BATCH_EVENTS = 256;
-const BATCH_BYTES = 2 ** 20;
-
 /** The watch whose events are delivered. */
 interface Receiver {
   readonly client: EtcdClient;
@@ -19,14 +12,16 @@ interface Receiver {
     readonly rangeEnd?: Uint8Array;
     readonly filters?: readonly unknown[];
   };
+  /** Whether events outside the range may come: see `ownEnd`. */
+  readonly mayBeWider: boolean;
   readonly take: (events: readonly Event[]) => void;
 }
 
 /** Delivers the events that a response completes, in batches, and notes the last one as a landmark. */
 export function* deliverEvents(
   completed: Completed | null,
-  { client, assembler, range, take }: Receiver,
-): Generator<'long' | undefined, void> {
+  { client, assembler, range, mayBeWider, take }: Receiver,
+): Generator<'long', void> {
   const last = completed?.runs.at(-1)?.last;
   if (!completed || last === undefined) return;
   const { lineage } = client;
@@ -34,29 +29,23 @@ export function* deliverEvents(
   lineage.reached(last);
   const from = assembler.next;
   const { key, rangeEnd = new Uint8Array(0) } = range;
-  let batch: Event[] = [];
-  let bytes = 0;
+  const isWanted = ({ kv }: Event) =>
+    kv !== undefined && kv.modRevision >= from && (!mayBeWider || isWithin(kv.key, key, rangeEnd));
+  let batch: readonly Event[] = [];
   const give = (next: bigint) => {
     assembler.markDelivered(next);
     if (batch.length > 0) take(batch);
-    [batch, bytes] = [[], 0];
   };
   for (const run of completed.runs) {
-    for (const event of run) {
-      yield;
+    for (const events of run.batches()) {
       if (client.disposed) return;
-      const revision = event.kv?.modRevision ?? 0n;
-      if (revision < from) continue;
-      // `ownEnd` can widen the range.
-      if (event.kv && !isWithin(event.kv.key, key, rangeEnd)) continue;
-      // The event's own revision may have begun in this batch.
-      if (batch.length === BATCH_EVENTS || bytes > BATCH_BYTES) {
+      const wanted = mayBeWider || run.first < from ? events.filter(isWanted) : events;
+      if (wanted.length > 0) {
+        // The revision of the next event may have begun in this batch.
         give(batch.at(-1)?.kv?.modRevision ?? from);
-        yield 'long';
+        batch = wanted;
       }
-      batch.push(event);
-      bytes +=
-        (event.kv?.key.length ?? 0) + (event.kv?.value.length ?? 0) + (event.prevKv?.value.length ?? 0);
+      yield 'long';
     }
   }
   if (client.disposed) return;

@@ -25,7 +25,7 @@ function markDelivered(assembler: EventAssembler, answer: ReturnType<typeof resp
   const completed = assembler.take(answer);
   if (!completed) return [];
   assembler.markDelivered(completed.next);
-  const events = completed.runs.flatMap((run) => [...run]);
+  const events = completed.runs.flatMap((run) => [...run.batches()].flat());
   return events
     .map(({ kv }) => kv?.modRevision ?? 0n)
     .filter((revision) => revision >= next)

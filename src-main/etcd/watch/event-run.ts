@@ -6,11 +6,17 @@ import { MAX_OTHER_FIELDS } from '../limits';
 /** The field number of the events in a response of a watch. */
 export const EVENTS = 11;
 
-/** A larger run is decoded again on delivery, because decoded events take over ten times the memory of their bytes. */
-const MAX_KEPT = 256;
+/** The byte that each of them begins with. */
+const EVENT_TAG = (EVENTS << 3) | 2;
+
+/**
+ * How many events are handled in one go, and with how many bytes. That takes about a millisecond, which may come on top of a slice.
+ * A larger run is decoded again on delivery, because decoded events take over ten times the memory of their bytes.
+ */
+const BATCH = { events: 256, bytes: 2 ** 20 };
 
 /** Events of a response, at least one. */
-export class EventRun implements Iterable<Event> {
+export class EventRun {
   /** The revisions of its first and its last event. */
   first = 0n;
   last = 0n;
@@ -34,8 +40,16 @@ export class EventRun implements Iterable<Event> {
     this.#end = start;
   }
 
-  /** Adds the event in this field, which begins at `start`. Throws MalformedMessage. */
-  add(field: Fields, start: number): void {
+  /** Adds the event in the current field, which begins at `start`, and up to a batch of those that follow. Throws MalformedMessage. */
+  addFrom(fields: Fields, start: number): void {
+    this.#add(fields, start);
+    for (let count = 1; count < BATCH.events && this.#bytes[fields.end] === EVENT_TAG; count++) {
+      fields.next();
+      this.#add(fields, this.#end);
+    }
+  }
+
+  #add(field: Fields, start: number): void {
     const event = decodeEvent(field);
     const revision = event.kv?.modRevision ?? 0n;
     if (this.#count === 0) this.first = revision;
@@ -47,7 +61,7 @@ export class EventRun implements Iterable<Event> {
     this.last = revision;
     this.#end = field.end;
     this.#count++;
-    if (this.#kept && this.#kept.push(event) > MAX_KEPT) this.#kept = null;
+    if (this.#kept && this.#kept.push(event) > BATCH.events) this.#kept = null;
   }
 
   /** Bytes of the response, which stays in memory as long as these events. */
@@ -75,15 +89,23 @@ export class EventRun implements Iterable<Event> {
     return run;
   }
 
-  /** Keys and values are views on the response. */
-  [Symbol.iterator](): Iterator<Event> {
-    return this.#kept?.values() ?? this.#decoded();
+  /** Its events, a batch at a time. Keys and values are views on the response. */
+  batches(): Iterable<Event[]> {
+    return this.#kept && this.#end - this.#start <= BATCH.bytes ? [this.#kept] : this.#decoded();
   }
 
-  *#decoded(): Generator<Event, void> {
+  *#decoded(): Generator<Event[], void> {
     const fields = new Fields(this.#bytes, this.#start, this.#end);
-    while (fields.next()) if (fields.no === EVENTS) yield decodeEvent(fields);
+    while (fields.end < this.#end) yield decodeBatch(fields);
   }
+}
+
+function decodeBatch(fields: Fields): Event[] {
+  const events: Event[] = [];
+  const full = fields.end + BATCH.bytes;
+  while (events.length < BATCH.events && fields.end <= full && fields.next())
+    if (fields.no === EVENTS) events.push(decodeEvent(fields));
+  return events;
 }
 
 function decodeEvent(at: Fields): Event {

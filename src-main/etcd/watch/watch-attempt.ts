@@ -141,7 +141,7 @@ function run(
 }
 
 /** As `readResponse`, but returns what is wrong with the response. */
-function* read(bytes: Uint8Array): Generator<void, WatchAnswer | MalformedMessage> {
+function* read(bytes: Uint8Array): Generator<'long', WatchAnswer | MalformedMessage> {
   try {
     return yield* readResponse(bytes);
   } catch (error) {

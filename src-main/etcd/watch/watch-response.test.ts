@@ -5,6 +5,7 @@ import { scaled } from '../../../test/support/matrix';
 import { Event_EventType, type Event } from '../gen/mvcc_pb';
 import { type WatchResponse, WatchResponseSchema } from '../gen/watch_pb';
 import { fuzz } from '../random-bytes.fixture';
+import type { EventRun } from './event-run';
 import { readResponse } from './watch-response';
 
 function read(bytes: Uint8Array) {
@@ -76,6 +77,15 @@ describe('a response of a watch, decoded by hand', () => {
     expect(() => read(Uint8Array.from(bytes))).toThrow(why);
   });
 
+  it.each([
+    [600, 1, [256, 256, 88]],
+    [3, 600_000, [2, 1]],
+  ])('gives %i events of %i bytes in batches', (length, size, lengths) => {
+    const events = Array.from({ length }, () => ({ kv: { key: Uint8Array.of(1), value: new Uint8Array(size) } }));
+    const run = read(toBinary(WatchResponseSchema, create(WatchResponseSchema, { events }))).events;
+    expect([...(run?.batches() ?? [])].map((batch) => batch.length)).toEqual(lengths);
+  });
+
   it('has only the start of a long reason decoded', () => {
     const bytes = toBinary(
       WatchResponseSchema,
@@ -106,13 +116,15 @@ describe('a response of a watch, decoded by hand', () => {
   });
 });
 
+const eventsOf = (run?: EventRun | null) => [...(run?.batches() ?? [])].flat();
+
 function told({ events, ...rest }: ReturnType<typeof read>) {
   const { before, ofLast } = events ?? {};
   return {
     ...rest,
-    events: [...(events ?? [])].map(plain),
-    parts: [...(before ?? []), ...(ofLast ?? [])].map(plain),
-    last: [...(ofLast ?? [])].map(plain),
+    events: eventsOf(events).map(plain),
+    parts: [...eventsOf(before), ...eventsOf(ofLast)].map(plain),
+    last: eventsOf(ofLast).map(plain),
     ends: events && [events.first, events.last],
   };
 }

@@ -35,8 +35,8 @@ const text = new TextDecoder();
 /** More than is shown of a reason. Decoding all of 200 MB would block the event loop for seconds. */
 const REASON_BYTES = 2048;
 
-/** Reads a response, and yields after each field so that the caller can pause. Throws MalformedMessage. */
-export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
+/** Reads a response, and yields after each batch of events so that the caller can pause. Throws MalformedMessage. */
+export function* readResponse(bytes: Uint8Array): Generator<'long', WatchAnswer> {
   let revision = 0n;
   let clusterId = 0n;
   let compactRevision = 0n;
@@ -74,8 +74,8 @@ export function* readResponse(bytes: Uint8Array): Generator<void, WatchAnswer> {
         break;
       case EVENTS:
         events ??= new EventRun(bytes, start);
-        events.add(fields, start);
-        yield;
+        events.addFrom(fields, start);
+        yield 'long';
     }
   }
   return {
