@@ -23,7 +23,7 @@ import { Searches, type SearchesOptions } from './search/searches';
 import { countPicked } from './tree/picked-count';
 import { Trees } from './trees';
 
-type RouterNeeds = ContentsNeeds & { readonly values: Pick<Values, 'ahead'> };
+type RouterNeeds = ContentsNeeds & { readonly values: Pick<Values, 'ahead' | 'startFirst'> };
 
 export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNeeds) {
   const trees = new Trees();
@@ -64,12 +64,12 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
         return row === null ? null : { row };
       }),
     },
-    get: os.get.handler(async ({ input: { connection, unasked, decode, ...wanted }, signal }) => {
+    get: os.get.handler(async ({ input: { connection, unasked, decode, startFirst, ...wanted }, signal }) => {
       const read = await (unasked
         ? keys.refresh(connection, wanted, signal)
         : keys.get(connection, wanted, signal));
       if (!decode || !read.current) return read;
-      return { ...read, ...(await needs.values.ahead(connection, read.current, signal)) };
+      return { ...read, ...(await needs.values[startFirst ? 'startFirst' : 'ahead'](connection, read.current, signal)) };
     }),
     getAtMember: os.getAtMember.handler(({ input: { connection, key }, signal }) =>
       keys.getAtMember(connection, key, signal),

@@ -15,7 +15,7 @@ import { closing } from './streams';
  * These procedures return a whole value, and are called for each row that the arrow keys pass. On a slow link they wait
  * until earlier answers have arrived, because an answer cannot be cancelled once it is sent.
  */
-const WHOLE_VALUES: ReadonlySet<string> = new Set(['keys.get', 'watch.event']);
+const WHOLE_VALUES: ReadonlySet<string> = new Set(['keys.get', 'values.whole', 'watch.event']);
 
 export interface WriteCall {
   readonly isConfirmed: boolean;

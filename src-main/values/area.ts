@@ -15,6 +15,7 @@ export function valuesArea({ values, bindings }: Needs, os: Implementer['values'
   const router = {
     decode: os.decode.handler(({ input, signal }) => values.decode(input, signal)),
     decodeSent: os.decodeSent.handler(({ input, signal }) => values.decodeSent(input.ticket, signal)),
+    whole: os.whole.handler(({ input, signal }) => values.whole(input.ticket, signal)),
     obstacle: os.obstacle.handler(({ input, signal }) => values.obstacle(input, signal)),
     encode: os.encode.handler(({ input, signal }) => values.encode(input, signal)),
     check: os.check.handler(({ input, signal }) => values.check(input, signal)),

@@ -5,6 +5,7 @@ import type { TaskInput, TaskName, TaskOutput } from './decoding/tasks';
 /** Viewing a value gets less time than saving one, so that a costly value does not stall browsing. Milliseconds. */
 const LIMITS: Partial<Record<TaskName, number>> = {
   decode: 10_000,
+  startOrDecode: 10_000,
   contents: 5000,
   previews: 5000,
   fields: 5000,

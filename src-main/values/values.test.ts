@@ -44,6 +44,27 @@ it('the tickets of the latest texts work once', async () => {
   expect(await values.decodeSent(kept)).toBeNull();
 });
 
+it('a large value comes as its start, and then whole for its ticket', async () => {
+  const values = new Values({ launcher, messageOf: () => null });
+  onTestFinished(() => values.dispose());
+  const text = Buffer.from(`${'a: b\n'.repeat(20_000)}password: hunter2`);
+  const deferred = async (value: Buffer) => {
+    const first = await values.startFirst(connection, pairOf(value));
+    if (!('deferred' in first)) throw new Error('It came whole.');
+    expect(first.current.value).toHaveLength(0);
+    expect(text.subarray(0, 4096).equals(first.deferred.start.content)).toBe(true);
+    return first.deferred.ticket;
+  };
+  const [plain, packed] = [await deferred(text), await deferred(gzipSync(text))];
+  const other = await values.startFirst(connection, pairOf(gzipSync('small')));
+  expect(other).toMatchObject({ decoded: { content: new TextEncoder().encode('small') } });
+  const { decoded } = (await values.whole(packed)) ?? {};
+  const { value, masked } = (await values.whole(plain)) ?? {};
+  expect([value, decoded?.content].map((each) => each && text.equals(each))).toEqual([true, true]);
+  expect([masked, decoded?.masked].map((each) => each?.includes('hunter2'))).toEqual([false, false]);
+  expect(await values.whole(plain)).toBeNull();
+});
+
 it('values that inflate are decoded a few at a time, and other lists get their turn', async () => {
   const values = new Values({ launcher, messageOf: () => null });
   onTestFinished(() => values.dispose());

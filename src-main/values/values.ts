@@ -3,14 +3,17 @@ import { randomUUID } from 'node:crypto';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import type { CompiledSchema, SchemaFile } from '@shared/contract/schemas';
 import {
+  type Ahead,
   type Checked,
   type DecodedValue,
   type Encoded,
   type FormatName,
   MAX_DECODED,
+  MAX_VALUE,
   type Obstacle,
   SMALL_TEXT,
   type ValuePreview,
+  type ValueStart,
 } from '@shared/contract/values';
 import { isPlainText } from '@shared/values/plain';
 import { asBuffer } from '../base/bytes/buffer';
@@ -18,6 +21,7 @@ import { Failure, isFailure } from '../base/failure';
 import type { Launcher } from '../base/programs/launcher';
 import { EventLoopYielder } from '../base/scheduling/slices';
 import { maskedValue } from '../base/secrets/verdict';
+import { startOf } from './decoding/start';
 import type { Extent, Subject, TaskInput } from './decoding/tasks';
 import type { BoundMessage } from './format/format';
 import { hexLine, objectInJson, previewOf } from './format/preview';
@@ -30,6 +34,12 @@ interface Pair {
 interface Asked extends Pair {
   readonly connection: ConnectionRef;
   readonly steps: readonly FormatName[];
+}
+
+/** A pair without its value, and what a window gets in place of that. */
+interface Deferral<P extends Pair> {
+  readonly current: P;
+  readonly deferred: { readonly start: ValueStart; readonly size: number; readonly ticket: string };
 }
 
 /** How the values of a list are read. */
@@ -53,7 +63,7 @@ export interface ValuesOptions {
 const SMALL = 16 * 1024;
 /** What one task gets at most, unless a single value is larger. */
 const BATCH = { values: 16, bytes: 2 ** 20 };
-/** The texts that are kept for their tickets. */
+/** The values that are kept for their tickets, as far as they fit into `MAX_VALUE` together. */
 const MAX_SENT = 16;
 
 /** On demand, because the YAML parser would slow down the engine's start. */
@@ -103,32 +113,66 @@ export class Values {
   }
 
   /**
-   * Saves a window from sending a value back. A binary value is decoded on its way there; when that fails, the window asks
-   * itself. A text must not wait for the thread, so a small one gets a ticket for `decodeSent`. What is not
+   * Saves a window from sending a value back. A binary or a large encoded value is decoded on its way there; when that fails, the
+   * window asks itself. A small text must not wait for the thread, so it gets a ticket for `decodeSent`. What is not
    * decoded comes with its secrets masked, if it has any.
    */
-  async ahead(
+  async ahead(connection: ConnectionRef, pair: Pair, signal?: AbortSignal): Promise<Ahead> {
+    const asked = asFound(connection, pair);
+    const decoded = needsThread(pair) ? await this.decode(asked, signal).catch(() => null) : null;
+    return decoded ? { decoded } : this.#undecoded(asked);
+  }
+
+  /** As `ahead`, but of a large value it gives only the start, and keeps the value for `whole`. See `keys.get` of the contract. */
+  async startFirst<P extends Pair>(
     connection: ConnectionRef,
-    { key, value }: Pair,
+    pair: P,
     signal?: AbortSignal,
-  ): Promise<{ readonly decoded?: DecodedValue; readonly ticket?: string; readonly masked?: string }> {
-    const asked = { connection, key, value, steps: [], further: true };
-    const decoded = isUtf8(value) ? null : await this.decode(asked, signal).catch(() => null);
-    if (decoded) return { decoded };
-    const masked = maskedValue(key, value);
-    const verdict = masked === null ? {} : { masked };
-    if (value.length > SMALL_TEXT || !isUtf8(value)) return verdict;
-    const ticket = randomUUID();
-    this.#sent.set(ticket, asked);
-    for (const old of [...this.#sent.keys()].slice(0, -MAX_SENT)) this.#sent.delete(old);
-    return { ...verdict, ticket };
+  ): Promise<Ahead | Deferral<P>> {
+    const asked = asFound(connection, pair);
+    const found = needsThread(pair)
+      ? await this.#editor.run('startOrDecode', this.#subject(asked), signal).catch(() => null)
+      : startOf(pair.key, asBuffer(pair.value), null);
+    if (!found) return this.#undecoded(asked);
+    if ('steps' in found) return { decoded: found };
+    return {
+      current: { ...pair, value: new Uint8Array(0) },
+      deferred: { start: found, size: pair.value.length, ticket: this.#ticketFor(asked) },
+    };
+  }
+
+  /** See `values.whole` of the contract. */
+  async whole(ticket: string, signal?: AbortSignal): Promise<(Ahead & Pick<Pair, 'value'>) | null> {
+    const asked = this.#redeem(ticket);
+    return asked && { value: asked.value, ...(await this.ahead(asked.connection, asked, signal)) };
   }
 
   /** See `values.decodeSent` of the contract. */
   async decodeSent(ticket: string, signal?: AbortSignal): Promise<DecodedValue | null> {
-    const asked = this.#sent.get(ticket);
+    const asked = this.#redeem(ticket);
+    return asked && this.decode(asked, signal);
+  }
+
+  #undecoded(asked: Asked & Extent): Ahead {
+    const { key, value } = asked;
+    const masked = maskedValue(key, value);
+    const verdict = masked === null ? {} : { masked };
+    return value.length > SMALL_TEXT || !isUtf8(value) ? verdict : { ...verdict, ticket: this.#ticketFor(asked) };
+  }
+
+  #ticketFor(asked: Asked & Extent): string {
+    const ticket = randomUUID();
+    this.#sent.set(ticket, asked);
+    let bytes = 0;
+    for (const [at, [old, { value }]] of [...this.#sent].reverse().entries())
+      if (at >= MAX_SENT || (bytes += value.length) > MAX_VALUE) this.#sent.delete(old);
+    return ticket;
+  }
+
+  #redeem(ticket: string): (Asked & Extent) | null {
+    const asked = this.#sent.get(ticket) ?? null;
     this.#sent.delete(ticket);
-    return asked ? this.decode(asked, signal) : null;
+    return asked;
   }
 
   /**
@@ -216,6 +260,15 @@ export class Values {
   async dispose(): Promise<void> {
     await Promise.all([this.#editor.dispose(), this.#lists.dispose()]);
   }
+}
+
+function asFound(connection: ConnectionRef, { key, value }: Pair): Asked & Extent {
+  return { connection, key, value, steps: [], further: true };
+}
+
+/** Whether a value is decoded before it is sent. Never for one that a window shows at once, as plain text. */
+function needsThread({ value }: Pair): boolean {
+  return !isUtf8(value) || (value.length > SMALL_TEXT && !isPlainText(asBuffer(value).toString()));
 }
 
 /** Reads values in the thread until their answers hold `MAX_DECODED` bytes. When a batch is too complex, each of its values is tried alone. */

@@ -42,6 +42,11 @@ export function useFrameLater<T>(source: () => T): Readonly<ShallowRef<T>> {
   return later;
 }
 
+/** Waits until the last changes are on the screen. */
+export function afterDrawing(): Promise<void> {
+  return new Promise((resolve) => afterFrame(resolve));
+}
+
 /** A browser dialog or a sleeping machine can also delay a frame, for any length of time. Milliseconds. */
 const MAX_REST_MS = 2000;
 

@@ -1,5 +1,5 @@
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { type DecodedValue, type FormatName, SMALL_TEXT } from '@shared/contract/values';
+import { type Ahead, type DecodedValue, type FormatName, SMALL_TEXT } from '@shared/contract/values';
 import { MASK } from '@shared/values/secrets';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import { restAfterDrawing } from '../rpc/batch';
@@ -29,12 +29,6 @@ export interface Decoding<P extends Pair> extends DecodedValue {
 
 /** After a larger content, the window gets time for input. Bytes. */
 const QUICK_TO_DRAW = 64 * 1024;
-
-interface Ahead {
-  readonly decoded?: DecodedValue | undefined;
-  readonly ticket?: string | undefined;
-  readonly masked?: string | undefined;
-}
 
 /** What the engine has sent along with a value, which saves sending the value back. Only `masked` is used more than once. */
 export const decodedAhead = new WeakMap<Uint8Array, Ahead>();

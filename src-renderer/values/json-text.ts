@@ -54,14 +54,28 @@ type Expected = 'value' | 'firstValue' | 'name' | 'firstName' | 'colon' | 'after
 export function formatJson(of: string | Uint8Array): FormattedJson {
   const json = typeof of === 'string' ? encoder.encode(of) : of;
   const out = new Copy(json);
+  const at = layOut(json, out);
+  if (at === null) return { ok: true, text: withLineEnds(decoder.decode(out.end()), json) };
+  return { ok: false, at: decoder.decode(json.subarray(0, at)).length };
+}
+
+/** A cut breaks a token this far before the end at most: `\u123`. Bytes. */
+const MAX_BROKEN = 5;
+
+/** Formats the first bytes of JSON, as far as they go; null when no JSON begins like this. */
+export function formatJsonStart(start: Uint8Array): string | null {
+  const out = new Copy(start);
+  const at = layOut(start, out) ?? start.length;
+  out.take(at);
+  return at >= start.length - MAX_BROKEN ? decoder.decode(out.end()) : null;
+}
+
+/** Writes the formatted JSON to `out`. Returns the byte of the syntax error; null when there is none. */
+function layOut(json: Uint8Array, out: Copy): number | null {
   /** The signs that will close what is open. */
   const closings: number[] = [];
   let closing = END;
   let expected: Expected = 'value';
-  const wrong = (at: number): FormattedJson => ({
-    ok: false,
-    at: decoder.decode(json.subarray(0, at)).length,
-  });
 
   for (let at = 0; ;) {
     const next = blanksEnd(json, at);
@@ -71,9 +85,9 @@ export function formatJson(of: string | Uint8Array): FormattedJson {
       at = next;
     }
     if (at === json.length) {
-      if (closings.length > 0 || expected !== 'after') return wrong(at);
+      if (closings.length > 0 || expected !== 'after') return at;
       out.take(at);
-      return { ok: true, text: withLineEnds(decoder.decode(out.end()), json) };
+      return null;
     }
     const sign = json[at] ?? END;
     const first: boolean = expected === 'firstValue' || expected === 'firstName';
@@ -84,11 +98,11 @@ export function formatJson(of: string | Uint8Array): FormattedJson {
       expected = 'after';
       at++;
     } else if (expected === 'after') {
-      if (sign !== COMMA || closings.length === 0) return wrong(at);
+      if (sign !== COMMA || closings.length === 0) return at;
       out.newLine(++at, closings.length);
       expected = closing === CLOSE_OBJECT ? 'name' : 'value';
     } else if (expected === 'colon') {
-      if (sign !== COLON) return wrong(at);
+      if (sign !== COLON) return at;
       out.blank(++at);
       expected = 'value';
     } else {
@@ -102,7 +116,7 @@ export function formatJson(of: string | Uint8Array): FormattedJson {
         continue;
       }
       const end = sign === QUOTE ? stringEnd(json, at) : isName ? at : wordEnd(json, at);
-      if (end <= at) return wrong(sign === QUOTE ? -end : at);
+      if (end <= at) return sign === QUOTE ? -end : at;
       expected = isName ? 'colon' : 'after';
       at = end;
     }

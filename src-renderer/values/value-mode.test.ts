@@ -3,7 +3,7 @@ import { CONTROLS, isPlainText } from '@shared/values/plain';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, test, vi } from 'vitest';
 import { fromHex, toHex } from './hex-text';
-import { autoMode, isPlain, isText, readTyped, showValue } from './value-mode';
+import { autoMode, isPlain, isText, readTyped, showStart, showValue } from './value-mode';
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 const anyValue = fc.oneof(fc.uint8Array({ maxLength: 100 }), fc.string({ unit: 'binary' }).map(utf8));
@@ -14,6 +14,17 @@ test('any bytes come back from their hex text', () => {
       expect(fromHex(toHex(bytes))).toEqual({ ok: true, bytes: Uint8Array.from(bytes) });
     }),
   );
+});
+
+test('the start of JSON is shown as in the whole, wherever it is cut', () => {
+  const json = utf8('{"a":[false,-1.5e+10,"x\\u1234"],"b":{"c":null}}');
+  for (let end = 1; end <= json.length; end++) {
+    const { text, mode } = showStart({ content: json.subarray(0, end), language: null }, utf8('k'));
+    expect(mode).toBe('json');
+    expect(showValue(json, 'json').text.slice(0, text.trimEnd().length)).toBe(text.trimEnd());
+  }
+  const text = '[section]\nname = value';
+  expect(showStart({ content: utf8(text), language: null }, utf8('k'))).toEqual({ text, mode: 'text' });
 });
 
 test('hex digits may be typed in any case, and with blanks between pairs or none', () => {

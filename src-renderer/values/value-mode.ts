@@ -1,10 +1,10 @@
 import { toText } from '@shared/bytes';
-import type { Language } from '@shared/contract/values';
+import type { Language, ValueStart } from '@shared/contract/values';
 import { once } from '@shared/values/once';
 import { CONTROLS, mayBeEncoded } from '@shared/values/plain';
 import { hasManySigns, SIGNS } from '@shared/values/signs';
 import { fromHex, toHex } from './hex-text';
-import { type FormattedJson, formatJson } from './json-text';
+import { type FormattedJson, formatJson, formatJsonStart } from './json-text';
 
 /** How a value is shown and edited. */
 export type ValueMode = Language | 'hex';
@@ -64,6 +64,8 @@ export const isPlain = once((value) => {
   return text !== null && !hasControls(value) && !mayBeEncoded(text);
 });
 
+const OBJECT_OR_LIST = /^\s*[[{]/;
+
 const extensions = new Map<string | undefined, Language>([
   ['json', 'json'],
   ['yaml', 'yaml'],
@@ -83,7 +85,7 @@ export function autoMode(value: Uint8Array, key?: Uint8Array): ValueMode {
   const named = key && extensions.get(/\.(\w+)(\.gz|\.zst)?$/.exec(toText(key).toLowerCase())?.[1]);
   if (named) return named;
   if (text.startsWith('<?xml ')) return 'xml';
-  return /^\s*[[{]/.test(text) && laidOut(value).ok ? 'json' : 'text';
+  return OBJECT_OR_LIST.test(text) && laidOut(value).ok ? 'json' : 'text';
 }
 
 export function showValue(value: Uint8Array, mode: ValueMode): ValueText {
@@ -95,6 +97,15 @@ export function showValue(value: Uint8Array, mode: ValueMode): ValueText {
   return !formatted.ok || formatted.text === text
     ? { text, as: 'exact' }
     : { text: formatted.text, as: 'formatted' };
+}
+
+/** Shows the start of a value as all of it most likely will be shown. */
+export function showStart({ content, language }: ValueStart, key: Uint8Array): { text: string; mode: ValueMode } {
+  const mode = language ?? autoMode(content, key);
+  const { text } = showValue(content, mode);
+  const mayBeJson = mode === 'json' || (mode === 'text' && !language && OBJECT_OR_LIST.test(text));
+  const json = mayBeJson ? formatJsonStart(content) : null;
+  return json === null ? { text, mode } : { text: json, mode: 'json' };
 }
 
 /** Converts typed text to bytes. All but hex is kept to the character. */

@@ -12,7 +12,7 @@ import { folderParts, keyRange } from './base/key-range';
 import { pickedCount } from './picked';
 import { search } from './search';
 import { contents, sortColumn, sorting } from './contents';
-import { decodedValue } from './values';
+import { ahead, valueStart } from './values';
 
 /** A lease's ID as etcd prints it: lower-case hex without leading zeros. */
 const leaseId = v.pipe(v.string(), v.regex(/^[0-9a-f]{1,16}$/));
@@ -96,7 +96,10 @@ export const treeQuery = v.object({
   delimiters: v.pipe(v.array(bytes), v.maxLength(MAX_DELIMITERS)),
   /** Whether a folder that holds nothing but one folder shares its row with it. The row has the path of the last. */
   joinChains: v.optional(v.boolean(), false),
-  /** Whether 10 comes after 9, in folders where each name that begins with a digit is a number without leading zeros. */
+  /**
+   * Whether 10 comes after 9, in folders where each name that begins with a digit is a number without leading zeros.
+   * In folders of up to 500 names, node-10 also comes after node-9.
+   */
   byNumber: v.optional(v.boolean(), false),
   /** Shows only keys that contain these bytes, in their folders, which are then open; empty for all keys. */
   filter: bytes,
@@ -367,8 +370,8 @@ export const keys = {
 
   /**
    * One key as it is now, or as it was at `revision` (REVISION_COMPACTED, REVISION_FUTURE). VALUE_TOO_LARGE. `unasked`: the window
-   * refreshes the key by itself, so it is not recorded in the etcdctl log. With `decode`, a binary value may come with what
-   * `values.decode` finds, and a text with a ticket for `values.decodeSent`.
+   * refreshes the key by itself, so it is not recorded in the etcdctl log. With `decode`, the value comes with what is known
+   * `ahead`. With `startFirst` as well, a large value may be `deferred`.
    */
   get: procedure
     .input(
@@ -377,6 +380,7 @@ export const keys = {
         revision: v.nullable(int64),
         unasked: v.optional(v.boolean(), false),
         decode: v.optional(v.boolean(), false),
+        startFirst: v.optional(v.boolean(), false),
       }),
     )
     .output(
@@ -385,10 +389,9 @@ export const keys = {
         revision: decimal,
         /** The cluster that lacks the key; a key that exists names its own. */
         clusterId,
-        decoded: v.optional(decodedValue),
-        ticket: v.optional(v.string()),
-        /** With `decode` and without `decoded`: the stored value with its secrets masked; absent when it has none. */
-        masked: v.optional(v.string()),
+        ...ahead.entries,
+        /** When present, `current` has an empty value. The real one has `size` bytes, and `values.whole` gives it for the ticket. */
+        deferred: v.optional(v.object({ start: valueStart, size: v.number(), ticket: v.string() })),
       }),
     ),
   /**

@@ -109,6 +109,21 @@ export const decodedValue = v.object({
 });
 export type DecodedValue = v.InferOutput<typeof decodedValue>;
 
+/** What comes along with a stored value, and saves a window from sending it back. */
+export const ahead = v.object({
+  /** What `values.decode` finds in a value that is no plain text. */
+  decoded: v.optional(decodedValue),
+  /** For `values.decodeSent`. */
+  ticket: v.optional(v.string()),
+  /** Without `decoded`: the stored value with its secrets masked; absent when it has none. */
+  masked: v.optional(v.string()),
+});
+export type Ahead = v.InferOutput<typeof ahead>;
+
+/** The first bytes of what a large value decodes to. They have no secret. */
+export const valueStart = v.object({ content: bytes, language: v.nullable(language) });
+export type ValueStart = v.InferOutput<typeof valueStart>;
+
 /**
  * Why a decoded value cannot be edited: the format cannot be written at all, or writing the untouched content does not
  * give the stored bytes. `recompressed` is the second, for a format that loses nothing by it.
@@ -150,6 +165,10 @@ export const values = {
     .output(decodedValue),
   /** What `decode` finds by itself in a text that `keys.get` has sent. A ticket works once; null when the engine no longer has the text. */
   decodeSent: procedure.input(v.object({ ticket: v.string() })).output(v.nullable(decodedValue)),
+  /** The value of which `keys.get` has sent the start. A ticket works once; null when the engine no longer has the value. */
+  whole: procedure
+    .input(v.object({ ticket: v.string() }))
+    .output(v.nullable(v.object({ value: bytes, ...ahead.entries }))),
   /** The rule for saving: null when encoding the untouched content gives exactly the value. Can take seconds. */
   obstacle: procedure.input(v.object({ ...ofValue, steps })).output(v.nullable(obstacle)),
   /** The bytes to store for an edit of what `steps` made of `value`. VALUE_READ_ONLY when the rule forbids it. */

@@ -36,7 +36,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
   toolchain: 'admit download installPackage remove rescan',
   txn: 'fromText toText',
   usage: 'folder scan scanIfSmall',
-  values: 'check decode decodeSent encode obstacle schemas.add schemas.compile schemas.remove',
+  values: 'check decode decodeSent encode obstacle schemas.add schemas.compile schemas.remove whole',
   watch: `clear dismissFile event holdsSecrets pause removeAlert retry setAlert start startFile stop stopFile
     previews undoEdits`,
   workload: 'dismiss',

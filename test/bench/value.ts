@@ -58,21 +58,26 @@ async function typing(keys: KeysView, key: string) {
   return frames;
 }
 
-/** Clicks a row of the tree in the page; returns the milliseconds until its value is painted. */
-function openMs(page: Page, key: string): Promise<number> {
+/** Clicks a row of the tree in the page; returns the milliseconds until its value is first painted, and until the editor has all of it. */
+function openMs(page: Page, key: string): Promise<{ first: number; whole: number }> {
   return page.evaluate(async (name) => {
     const row = document.querySelector<HTMLElement>(`[role="treeitem"][aria-label="${name}"]`);
     if (!row) throw new Error(`There is no row ${name}`);
     const begin = performance.now();
     row.click();
-    const label = `Value of ${name}`;
-    for (;;) {
-      await new Promise((resolve) => requestAnimationFrame(resolve));
-      const editor = document.querySelector(`[role="textbox"][aria-label="${label}"]`);
-      if (editor && editor.textContent.length > 0) break;
+    const shows = (part: string) =>
+      Boolean(document.querySelector(`[role="textbox"][aria-label="${part} of ${name}"]`)?.textContent);
+    async function painted(isThere: () => boolean): Promise<number> {
+      do await new Promise((resolve) => requestAnimationFrame(resolve));
+      while (!isThere());
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      return performance.now() - begin;
     }
-    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-    return performance.now() - begin;
+    const [first, whole] = await Promise.all([
+      painted(() => shows('Start') || shows('Value')),
+      painted(() => shows('Value')),
+    ]);
+    return { first, whole };
   }, key);
 }
 
@@ -120,19 +125,18 @@ export async function value(): Promise<void> {
     await keys.open();
     await keys.row('small').waitFor();
     for (const [key] of large) {
-      const [opened, small]: [number[], number[]] = [[], []];
+      const [first, whole, small]: [number[], number[], number[]] = [[], [], []];
       for (let round = 0; round < ROUNDS; round++) {
-        small.push(await openMs(page, 'small'));
+        small.push((await openMs(page, 'small')).whole);
         await page.waitForTimeout(REST_MS);
-        opened.push(await openMs(page, key));
+        const opened = await openMs(page, key);
+first.push(opened.first);
+whole.push(opened.whole);
         await page.waitForTimeout(REST_MS);
       }
-      print({
-        name: `value.open.${key}.${e2eHost}`,
-        value: median(opened),
-        unit: 'ms',
-        floor: median(small),
-      });
+      const floor = median(small);
+      print({ name: `value.open.${key}.${e2eHost}`, value: median(first), unit: 'ms', floor });
+      print({ name: `value.whole.${key}.${e2eHost}`, value: median(whole), unit: 'ms', floor });
     }
     const floor = await typing(keys, 'small');
     for (const key of ['json', 'file.yaml', 'hex']) {

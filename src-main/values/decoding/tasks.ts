@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   type DecodedValue,
   type Encoded,
@@ -8,6 +9,7 @@ import {
   type Obstacle,
   type ValueFact,
   type ValuePreview,
+  type ValueStart,
 } from '@shared/contract/values';
 import { MASK } from '@shared/values/secrets';
 import { asBuffer } from '../../base/bytes/buffer';
@@ -18,6 +20,7 @@ import { judgedKey, previewOf, textOf } from '../format/preview';
 import { check } from '../languages/languages';
 import { compile } from '../schemas/compile';
 import { obstacleOf, wrap } from './saving';
+import { startOf } from './start';
 import { factOf, stepBy, unwrap, type Unwrapped } from './steps';
 import { formats } from './table';
 
@@ -50,6 +53,8 @@ function heldBack(unwrapped: Unwrapped): Unwrapped {
   return { steps: [], content: first.from, stopped: { format: first.name, why: 'unasked' } };
 }
 
+const isSecret = (fact: ValueFact | null) => fact?.is === 'object' && fact.kind === 'Secret';
+
 /** `shown` without its secrets; null when it has none. In any other form than the one that was `found`, a secret hides all of it. */
 function maskedOf(
   shown: Buffer,
@@ -58,17 +63,30 @@ function maskedOf(
   key: Uint8Array = NO_KEY,
 ): string | null {
   const judged = judgedKey(key, fact);
-  const isSecret = fact?.is === 'object' && fact.kind === 'Secret';
-  const masked = maskedValue(judged, content) ?? (isSecret ? MASK : null);
+  const masked = maskedValue(judged, content) ?? (isSecret(fact) ? MASK : null);
   if (shown.equals(content)) return masked;
   if (masked !== null) return MASK;
   // A format that the user chose may bring out more. Binary bytes would only be judged by their words again.
   return textOf(shown) === null ? null : maskedValue(judged, shown);
 }
 
+/** What `startOrDecode` has unwrapped, until `decode` goes on with it. */
+let begun: { readonly subject: Subject; readonly unwrapped: Unwrapped } | null = null;
+
+/** The start of a content that has one to show (see `startOf`); otherwise as `decode`. */
+function startOrDecode(subject: Stepped & Extent): ValueStart | DecodedValue {
+  const unwrapped = asked(subject, subject.further);
+  begun = { subject, unwrapped };
+  const { steps, content } = unwrapped;
+  const language = steps.at(-1)?.format.language ?? null;
+  const start = heldBack(unwrapped) === unwrapped && startOf(subject.key ?? NO_KEY, content, language);
+  return start && !isSecret(factOf(unwrapped, subject)) ? start : decode(subject);
+}
+
 function decode(subject: Stepped & Extent): DecodedValue {
   const isAsFound = subject.further && subject.steps.length === 0;
-  const unwrapped = asked(subject, subject.further);
+  const unwrapped = begun && isDeepStrictEqual(begun.subject, subject) ? begun.unwrapped : asked(subject, subject.further);
+  begun = null;
   const { steps, content, stopped } = subject.anySize ? unwrapped : heldBack(unwrapped);
   const language = steps.at(-1)?.format.language ?? null;
   const automatic = isAsFound ? unwrapped : found(subject);
@@ -125,6 +143,7 @@ function firstOf<T>(subjects: readonly Subject[], read: (unwrapped: Unwrapped, s
 /** What the thread of the values does. Each takes and returns plain data. */
 export const tasks = {
   decode,
+  startOrDecode,
   obstacle: (subject: Stepped) => obstacleOf(asked(subject), subject),
   encode,
   check,

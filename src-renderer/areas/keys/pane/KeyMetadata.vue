@@ -11,7 +11,7 @@ import { formatBytes, formatNumber } from '../../../words/format';
 
 /** A key's metadata in etcd. `size` is that of the visible value, which may be unsaved. */
 const { of, size, renewed, gone } = defineProps<{
-  of: KeyValue | null;
+  of: Omit<KeyValue, 'value'> | null;
   size: number | null;
   renewed: string | null;
   /** Whether the key was deleted: nothing is attached to its lease any more. */

@@ -33,6 +33,7 @@ import DraftDiff from '../value/DraftDiff.vue';
 import FormatNotes from '../value/FormatNotes.vue';
 import FormatSteps from '../value/FormatSteps.vue';
 import ValueFiles from '../value/ValueFiles.vue';
+import ValueStart from '../value/ValueStart.vue';
 import { useBeforeSave } from './before-save';
 import KeyChanged from './KeyChanged.vue';
 import KeyConflict from './KeyConflict.vue';
@@ -56,7 +57,7 @@ const {
 }>();
 const emit = defineEmits<{ removed: [] }>();
 const open = useOpenKey(connection, path);
-const { state, draft, view, saving } = open;
+const { state, arriving, draft, view, saving } = open;
 const { mode, shown, steps } = view;
 const editor = useTemplateRef<{ readonly focus: () => void }>('editor');
 
@@ -80,7 +81,7 @@ const base = computed(() => (draft.value ? draft.value.base : (view.now.value?.o
 /** The size of an edit is not known before it is encoded, or put into the stored layout. */
 const size = computed(() => {
   const isAsTyped = steps.value.length === 0 && !draft.value?.isFormattedView;
-  return (isAsTyped ? bytes.value : known.value?.value)?.length ?? null;
+  return (isAsTyped ? bytes.value : known.value?.value)?.length ?? arriving.value?.size ?? null;
 });
 const canSave = computed(() => draft.value !== null && draft.value.bytes !== null && !isReadOnly.value);
 
@@ -206,13 +207,13 @@ defineExpose({ focus });
         <UiButton size="sm" @click="open.reload">{{ t('keys.key.retry') }}</UiButton>
       </template>
     </UiFailure>
-    <p v-else-if="state.kind === 'unread'" class="text-sm text-ink-faint" role="status">
+    <p v-else-if="state.kind === 'unread' && !arriving" class="text-sm text-ink-faint" role="status">
       {{ t(readDelay ? 'keys.key.delayed' : 'keys.key.loading') }}
     </p>
     <!-- An unsaved edit is there to read even while its key cannot be read. -->
-    <template v-if="state.kind !== 'unread' || draft">
+    <template v-if="state.kind !== 'unread' || draft || arriving">
       <KeyMetadata
-        :of="known"
+        :of="known ?? arriving?.of ?? null"
         :size="size"
         :renewed="open.renewed.value"
         :gone="state.kind === 'absent'"
@@ -287,6 +288,7 @@ defineExpose({ focus });
                 @click="draft ? copyDraft(draft) : copyValue(bytes, base?.value)"
               />
             </ValueEditor>
+            <ValueStart v-else-if="arriving" :start="arriving.start" :path="path" />
             <p v-else-if="known" class="text-sm text-ink-faint" role="status">{{ t('values.decoding') }}</p>
           </div></template
         >

@@ -249,6 +249,27 @@ it.each([
   expect(decode).toHaveBeenCalledTimes(sent);
 });
 
+it.each([
+  ['the rest', () => Promise.resolve({ value: now.value }), { kind: 'there', now }],
+  ['a lost ticket', () => Promise.resolve(null), { kind: 'there', now }],
+  ['a failure', () => Promise.reject(new Error('lost')), { kind: 'unread' }],
+])('the start of a large value is never taken for the value, and ends with %s', async (_, answer, state) => {
+  const deferred = { start: { content: bytes('o'), language: null }, size: 3, ticket: 't' };
+  calls.get.mockResolvedValueOnce({ current: { ...now, value: bytes('') }, revision: '2', deferred });
+  let arrive = (): void => undefined;
+  const arrived = new Promise<void>((resolve) => (arrive = resolve));
+  fakeEngine.values.whole.mockImplementation(() => arrived.then(answer));
+  const scope = effectScope();
+  scopes.push(scope);
+  const open = scope.run(() => useOpenKey(connection, now.key));
+  await flushPromises();
+  expect(open?.arriving.value?.start).toEqual(deferred.start);
+  expect([open?.state.value.kind, open?.view.now.value]).toEqual(['unread', null]);
+  arrive();
+  await expect.poll(() => open?.arriving.value).toBeNull();
+  expect(open?.state.value).toEqual(state);
+});
+
 it('an edit of a key that a recovery has lost is saved to the cluster that lacks it', async () => {
   calls.get.mockResolvedValue({ current: { ...now, clusterId: 'a' }, revision: '2' });
   const open = await opened();

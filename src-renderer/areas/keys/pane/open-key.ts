@@ -33,6 +33,7 @@ import { autoMode, type ValueMode, type ValueText } from '../../../values/value-
 import { t } from '../../../i18n/text';
 import { showToast } from '../../../ui/overlays/toast';
 import { announceConflict, announceFailedWrite } from '../../../words/announce';
+import { type Arriving, getStartFirst } from '../value/start-first';
 import { useValueView, type ValueView } from '../value/value-view';
 import { type ChooseEncoding, encodeDraft, storedOf } from './encoding';
 import { encodeErrorText } from './value-check';
@@ -52,6 +53,8 @@ export type SaveOutcome = 'saved' | 'conflict' | 'failed' | 'nothing';
 
 export interface OpenKey {
   readonly state: Readonly<ShallowRef<KeyState>>;
+  /** The start of its large value, while the state is `unread` and the rest is on its way. */
+  readonly arriving: Readonly<ShallowRef<Arriving | null>>;
   /** Why it could not be read; null when it could. */
   readonly readError: Readonly<ShallowRef<unknown>>;
   /** The lease of the deleted key, if it is known to have ended. */
@@ -153,6 +156,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     }
   }
 
+  const arriving = shallowRef<Arriving | null>(null);
   let reading: Promise<void> | null = null;
   let next: Why | null = null;
   /**
@@ -174,6 +178,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
         if (refusal && needsSignIn(refusal.code)) saveError.value = null;
         if (why === 'changed' && size > QUICK_TO_DRAW) await restAfterDrawing();
       } catch (error) {
+        arriving.value = null;
         if (!abort.signal.aborted) readError.value = error;
       }
     }
@@ -182,7 +187,9 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
   async function get(why: Why): Promise<number> {
     const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
     const before = state.value;
-    const answer = await engine.keys.get(wanted, { signal: abort.signal });
+    const isEmpty = before.kind === 'unread' && !draft.value;
+    const answer = await (isEmpty ? getStartFirst(wanted, (start) => (arriving.value = start), abort.signal) : engine.keys.get(wanted, { signal: abort.signal }));
+    arriving.value = null;
     // A save has overtaken the read, whose answer may be older.
     if (state.value !== before) {
       next ??= 'unsure';
@@ -375,6 +382,7 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
 
   return {
     state,
+    arriving,
     readError,
     endedLease,
     renewed,
