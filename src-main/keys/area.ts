@@ -69,7 +69,10 @@ export function keysRouter(os: Implementer['keys'], keys: Keys, needs: RouterNee
         ? keys.refresh(connection, wanted, signal)
         : keys.get(connection, wanted, signal));
       if (!decode || !read.current) return read;
-      return { ...read, ...(await needs.values[startFirst ? 'startFirst' : 'ahead'](connection, read.current, signal)) };
+      return {
+        ...read,
+        ...(await needs.values[startFirst ? 'startFirst' : 'ahead'](connection, read.current, signal)),
+      };
     }),
     getAtMember: os.getAtMember.handler(({ input: { connection, key }, signal }) =>
       keys.getAtMember(connection, key, signal),

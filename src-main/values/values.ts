@@ -157,7 +157,9 @@ export class Values {
     const { key, value } = asked;
     const masked = maskedValue(key, value);
     const verdict = masked === null ? {} : { masked };
-    return value.length > SMALL_TEXT || !isUtf8(value) ? verdict : { ...verdict, ticket: this.#ticketFor(asked) };
+    return value.length > SMALL_TEXT || !isUtf8(value)
+      ? verdict
+      : { ...verdict, ticket: this.#ticketFor(asked) };
   }
 
   #ticketFor(asked: Asked & Extent): string {

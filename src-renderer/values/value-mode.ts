@@ -100,7 +100,10 @@ export function showValue(value: Uint8Array, mode: ValueMode): ValueText {
 }
 
 /** Shows the start of a value as all of it most likely will be shown. */
-export function showStart({ content, language }: ValueStart, key: Uint8Array): { text: string; mode: ValueMode } {
+export function showStart(
+  { content, language }: ValueStart,
+  key: Uint8Array,
+): { text: string; mode: ValueMode } {
   const mode = language ?? autoMode(content, key);
   const { text } = showValue(content, mode);
   const mayBeJson = mode === 'json' || (mode === 'text' && !language && OBJECT_OR_LIST.test(text));

@@ -130,8 +130,8 @@ export async function value(): Promise<void> {
         small.push((await openMs(page, 'small')).whole);
         await page.waitForTimeout(REST_MS);
         const opened = await openMs(page, key);
-first.push(opened.first);
-whole.push(opened.whole);
+        first.push(opened.first);
+        whole.push(opened.whole);
         await page.waitForTimeout(REST_MS);
       }
       const floor = median(small);

@@ -81,7 +81,9 @@ describe('a response of a watch, decoded by hand', () => {
     [600, 1, [256, 256, 88]],
     [3, 600_000, [2, 1]],
   ])('gives %i events of %i bytes in batches', (length, size, lengths) => {
-    const events = Array.from({ length }, () => ({ kv: { key: Uint8Array.of(1), value: new Uint8Array(size) } }));
+    const events = Array.from({ length }, () => ({
+      kv: { key: Uint8Array.of(1), value: new Uint8Array(size) },
+    }));
     const run = read(toBinary(WatchResponseSchema, create(WatchResponseSchema, { events }))).events;
     expect([...(run?.batches() ?? [])].map((batch) => batch.length)).toEqual(lengths);
   });

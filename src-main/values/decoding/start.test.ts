@@ -3,7 +3,8 @@ import { maskedValue } from '../../base/secrets/verdict';
 import { startOf } from './start';
 
 const FILLER = '{"id": 1, "on": true},\n'.repeat(4000);
-const start = (content: string | Buffer, key = 'key') => startOf(Buffer.from(key), Buffer.from(content), null);
+const start = (content: string | Buffer, key = 'key') =>
+  startOf(Buffer.from(key), Buffer.from(content), null);
 
 it('only a large content has a start, which ends with a whole character', () => {
   expect(start('small')).toBeNull();

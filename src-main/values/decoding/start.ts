@@ -6,8 +6,7 @@ import { textOf } from '../format/preview';
 /** About a screen, and a quarter of what `maskedStart` judges. Bytes. */
 const SHOWN = 4096;
 /** A word of base64, or a value before its name, that is so long that only what follows may give it away as a secret. */
-const LONG_RUN =
-  /(?<![\w+/=.\s-])[\w+/=.\s-]{4096}|"value"\s*:\s*"(?:[^"\\]|\\.){4096}|- value: [^\n]{4096}/;
+const LONG_RUN = /(?<![\w+/=.\s-])[\w+/=.\s-]{4096}|"value"\s*:\s*"(?:[^"\\]|\\.){4096}|- value: [^\n]{4096}/;
 
 /** What a window may show of a large content before it has all of it; null for a small one, and for one that may begin with a secret. */
 export function startOf(key: Uint8Array, content: Buffer, language: Language | null): ValueStart | null {

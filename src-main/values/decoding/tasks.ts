@@ -85,7 +85,8 @@ function startOrDecode(subject: Stepped & Extent): ValueStart | DecodedValue {
 
 function decode(subject: Stepped & Extent): DecodedValue {
   const isAsFound = subject.further && subject.steps.length === 0;
-  const unwrapped = begun && isDeepStrictEqual(begun.subject, subject) ? begun.unwrapped : asked(subject, subject.further);
+  const unwrapped =
+    begun && isDeepStrictEqual(begun.subject, subject) ? begun.unwrapped : asked(subject, subject.further);
   begun = null;
   const { steps, content, stopped } = subject.anySize ? unwrapped : heldBack(unwrapped);
   const language = steps.at(-1)?.format.language ?? null;

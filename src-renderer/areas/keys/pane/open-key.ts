@@ -188,7 +188,9 @@ export function useOpenKey(connection: ConnectionRef, key: Uint8Array): OpenKey 
     const wanted = { connection, key, revision: null, unasked: why !== 'asked', decode: true };
     const before = state.value;
     const isEmpty = before.kind === 'unread' && !draft.value;
-    const answer = await (isEmpty ? getStartFirst(wanted, (start) => (arriving.value = start), abort.signal) : engine.keys.get(wanted, { signal: abort.signal }));
+    const answer = await (isEmpty
+      ? getStartFirst(wanted, (start) => (arriving.value = start), abort.signal)
+      : engine.keys.get(wanted, { signal: abort.signal }));
     arriving.value = null;
     // A save has overtaken the read, whose answer may be older.
     if (state.value !== before) {
