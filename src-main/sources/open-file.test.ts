@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Pages } from '../base/bytes/entry';
+import { writeAll } from './formats/file-input.fixture';
 import { markedAsMasked } from './formats/masked';
+import { writeQuorate } from './formats/quorate';
 import { openFile, recogniseFile } from './open-file';
 import { sortInto } from './file/sort';
 import { EntrySpool } from './file/spool';
@@ -47,6 +49,15 @@ async function keysOf(pages: Pages): Promise<string[]> {
 }
 
 describe('a file as a source', () => {
+  it.each([true, false])('tells whether its export was partial: %s', async (isPartial) => {
+    const file = { path: join(folder, 'keys'), name: 'keys' };
+    await writeFile(file.path, await writeAll(writeQuorate, [['a', '1']], { isPartial }));
+    const source = { kind: 'file', file, format: 'quorate', prefix: new Uint8Array() } as const;
+    const read = await openFile(source, join(folder, 'spool'), signal);
+    await read.dispose();
+    expect(read.summary.isPartial).toBe(isPartial);
+  });
+
   it('gives its keys in byte order, from any key on', async () => {
     const keys = Array.from({ length: 3000 }, (_, at) => `/a/${at}`);
     const file = await opened(keys);
