@@ -10,7 +10,7 @@ export function hasEnglish(text: string): boolean {
 /** Terms, names and units that Chinese writes as English does. */
 const KEPT = new Set(
   `leader follower candidate pre learner raft watch watcher schema shell etcd etcdctl etcdutl quorate kubernetes kubectl kubeadm
-  port forward pod ssh python node java linux windows macos protobuf messagepack gzip base markdown stdin env mvcc prometheus
+  port forward peer pod ssh python node java linux windows macos protobuf messagepack gzip base markdown stdin env mvcc prometheus
   enter esc ctrl shift alt tab get put delete`.split(/\s+/),
 );
 

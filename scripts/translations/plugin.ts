@@ -3,7 +3,7 @@ import { type Plugin, runnerImport } from 'vite';
 import { mistakesIn } from './mistakes';
 
 interface AllTexts {
-  readonly allTexts: () => Promise<{ name: string; english: object; translated: object | null }[]>;
+  readonly allTexts: readonly { name: string; english: object; translated: object | null }[];
 }
 
 /** Fails the build when a translation lacks a text, or has other placeholders than the English. */
@@ -16,7 +16,7 @@ export function checkTranslations(): Plugin {
         logLevel: 'error',
         resolve: { alias: { '@shared': resolve('src-shared') } },
       });
-      const mistakes = (await module.allTexts()).flatMap(({ name, english, translated }) =>
+      const mistakes = module.allTexts.flatMap(({ name, english, translated }) =>
         (translated ? mistakesIn(translated, english) : ['is not translated']).map(
           (mistake) => `${name}: ${mistake}`,
         ),

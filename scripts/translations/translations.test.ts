@@ -31,8 +31,8 @@ it('English is told from the terms that Chinese keeps', () => {
   ).toEqual([]);
 });
 
-it('no English is left in a translation', async () => {
-  const left = (await allTexts()).flatMap(({ name, translated }) =>
+it('no English is left in a translation', () => {
+  const left = allTexts.flatMap(({ name, translated }) =>
     leavesOf(translated ?? {})
       .filter(([, text]) => hasEnglish(String(text)) || (typeof text === 'string' && hasEnglishWord(text)))
       .map(([key, text]) => `${name}.${key}: ${String(text)}`),
