@@ -18,7 +18,9 @@ export interface Pair {
 const DRILLS = 'resources/drills';
 
 /** Every translation: of the window, the command, the hosts and the built-in drills. Vite's runner imports nothing later. */
-export const allTexts: readonly Pair[] = (await Promise.all(languages.filter((language) => language !== 'en').map(textsOf))).flat();
+export const allTexts: readonly Pair[] = (
+  await Promise.all(languages.filter((language) => language !== 'en').map(textsOf))
+).flat();
 
 async function textsOf(language: Language): Promise<Pair[]> {
   const pair = (name: string, original: object, translated: object | undefined): Pair => ({

@@ -26,7 +26,9 @@ function mistakeOf(text: unknown, original: unknown): string | null {
   const lacking = [...placeholdersOf(formsOf(original).at(-1) ?? '')].filter((name) => !has.has(name));
   if (lacking.length > 0) return `lacks ${lacking.join(' ')}`;
   // Each text with plural forms gets its count.
-  const unknown = [...has].filter((name) => !wanted.has(name) && !(name === '{n}' && formsOf(original).length > 1));
+  const unknown = [...has].filter(
+    (name) => !wanted.has(name) && !(name === '{n}' && formsOf(original).length > 1),
+  );
   if (unknown.length > 0) return `has no value for ${unknown.join(' ')}`;
   // Chinese has one plural form, so a second one is that for none.
   if (formsOf(text).length > Math.max(1, formsOf(original).length - 1) && text !== original)

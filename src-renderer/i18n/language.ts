@@ -44,5 +44,3 @@ export async function speak(language: Language): Promise<void> {
   const folder = await folders[language]();
   if (wanted === language && holder.value.language !== language) holder.value = { ...folder, language };
 }
-
-export const { language } = english;

@@ -21,7 +21,7 @@ export function troubleText(trouble: LinkTrouble): string {
       ? []
       : [t('local.faults.rate', { rate: formatDecimalBytes(bytesPerSecond) })]),
   ];
-  return parts.join(', ');
+  return formatList(parts);
 }
 
 /** A fault as a sentence without an end. */

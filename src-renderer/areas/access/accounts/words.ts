@@ -1,3 +1,4 @@
+import { formatList } from '../../../i18n/list';
 import { type Permission, type Role, ROOT } from '@shared/contract/access';
 import { rangeText } from '../../../i18n/range-text';
 import { t } from '../../../i18n/text';
@@ -15,5 +16,5 @@ export function permissionsText({ name, permissions }: Role): string {
   if (name === ROOT) return t('access.role.everything');
   const named = permissions.slice(0, NAMED).map(permissionText);
   const more = permissions.length - named.length;
-  return [...named, ...(more > 0 ? [t('actions.permitted.more', { n: more })] : [])].join(', ');
+  return formatList([...named, ...(more > 0 ? [t('actions.permitted.more', { n: more })] : [])]);
 }

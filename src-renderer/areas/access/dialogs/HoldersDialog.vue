@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
+import { formatList } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import { engine } from '../../../rpc/engine';
@@ -66,7 +67,7 @@ const verbs = ['read', 'write'] as const;
             >{{ row.user }}</PlaceLink
           >
           <span class="min-w-0 flex-1 truncate text-xs text-ink-muted">{{
-            t('access.holders.through', { roles: row.roles.join(', ') }, row.roles.length)
+            t('access.holders.through', { roles: formatList(row.roles) }, row.roles.length)
           }}</span>
           <template v-for="verb in verbs" :key="verb">
             <UiBadge v-if="row[verb] !== 'none'" :tone="row[verb] === 'all' ? 'accent' : 'neutral'">{{

@@ -3,7 +3,7 @@ import { Undo2 } from '@lucide/vue';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { compareMinors } from '@shared/etcd/versions';
 import { computed, reactive, shallowRef, watch } from 'vue';
-import { formatList } from '../../../i18n/list';
+import { formatList, inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import JobProgress from '../../../jobs/JobProgress.vue';
 import { useJobs } from '../../../jobs/jobs';
@@ -42,7 +42,7 @@ const unfinished = computed(() => {
   return {
     id,
     title: t('local.rolling.unfinished', { name, version: rolling.version }),
-    text: [have(rolling.version, true), have(version, false), enabled].flat().join(' '),
+    text: inTurn([have(rolling.version, true), have(version, false), enabled].flat()),
     forward: rolling,
     back: { path: etcdPath, version },
   };
