@@ -1,5 +1,7 @@
 /** The Raft timeline in the dock. */
 export default {
+  /** The headline of a cluster after a hand-over. */
+  handedOver: '{node} handed over to {leader} at {at} (term {term})',
   label: 'Raft timeline of {cluster}',
   moments: '{n} event | {n} events',
   chart: 'What each node was over time',
