@@ -29,7 +29,7 @@ export class DrillResults {
 
   /** Throws as `StoredFile`. */
   constructor(path: string, log: Log) {
-    this.#file = new StoredFile({ path, format, what: 'results of drills', log });
+    this.#file = new StoredFile({ path, format, what: 'results', log });
     this.#entries = this.#file.content?.results ?? [];
     this.#log = log;
   }
