@@ -46,14 +46,13 @@ export class RowBuffer {
     return this.#view.getUint32(offset, true);
   }
 
-  /** The bytes of the result are views. Throws a RangeError when the row is longer than it says. */
-  rowAt(offset: number): Row {
+  /** The bytes of the result are views. null when the row is longer than it says. */
+  rowAt(offset: number): Row | null {
     const end = offset + this.lengthAt(offset);
     this.#at = offset + 4;
     const { key, before, after } = this.#read();
     const from = this.#at < end ? this.#read() : null;
-    if (this.#at > end) throw new RangeError('A row is damaged.');
-    return { key, before, after, from };
+    return this.#at > end ? null : { key, before, after, from };
   }
 
   #read(): KeyWrite {

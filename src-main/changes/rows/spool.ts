@@ -76,7 +76,9 @@ export class RowSpool {
     const head = this.#holding(offset, 4);
     const length = head.rows.lengthAt(offset - head.start);
     const { start, rows } = this.#holding(offset, length);
-    return { row: rows.rowAt(offset - start), next: offset + length };
+    const row = rows.rowAt(offset - start);
+    if (!row) throw this.#cutOff();
+    return { row, next: offset + length };
   }
 
   /** Appends the rows of another spool as they are, in slices. */
@@ -134,8 +136,11 @@ export class RowSpool {
     const start = offset - (offset % BLOCK);
     const rows = new RowBuffer(Math.max(2 * BLOCK, offset + length - start));
     rows.used = readSync(this.#file, rows.bytes, 0, rows.bytes.length, start);
-    if (start + rows.used < offset + length)
-      throw new Failure('FILE_UNUSABLE', { path: this.#path, code: 'EIO', detail: 'EOF' });
+    if (start + rows.used < offset + length) throw this.#cutOff();
     return (this.#window = { start, rows });
+  }
+
+  #cutOff(): Failure {
+    return new Failure('FILE_UNUSABLE', { path: this.#path, code: 'EIO', detail: 'EOF' });
   }
 }
