@@ -2,7 +2,7 @@ import type { ConnectionRef } from '@shared/contract/base/connection-ref';
 import { type EtcdctlCommand, type Recorder, recorded } from '../base/etcdctl/recorder';
 import type { HeldWrites } from '@shared/contract/members';
 import { Failure } from '../base/failure';
-import { derived, type Live } from '../base/live';
+import { derived, type Live, LiveValue } from '../base/live';
 import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
 import { expectedClusterOf } from '../etcd/expected-cluster';
@@ -53,6 +53,7 @@ export function membersArea(
       clusterId,
       recorded: (command, run) => recorded(commands, { connection, area: 'members', command }, run),
     });
+  const refreshes = new LiveValue(0);
   const router = {
     overview: os.overview.handler(({ signal }) => {
       const overview = new ConnectionsOverview({ connections, remotes, clusters, log });
@@ -81,13 +82,15 @@ export function membersArea(
       const health = new LiveHealth(
         state,
         connection.kind === 'local' ? sourcesOf(connection.cluster) : null,
+        refreshes,
       );
       return serveLive(health.state, signal, health);
     }),
     refresh: os.refresh.handler(({ input: { connection } }) =>
-      recorded(commands, { connection, area: 'members', command: refreshCommand }, () =>
-        connections.members(connection).refresh(),
-      ),
+      recorded(commands, { connection, area: 'members', command: refreshCommand }, () => {
+        refreshes.value++;
+        return connections.members(connection).refresh();
+      }),
     ),
   };
   return { router };

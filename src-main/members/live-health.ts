@@ -1,12 +1,12 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '@shared/contract/local';
 import type { MembersReport, MembersState } from '@shared/contract/members';
 import type { Story } from '@shared/contract/stories';
 import { healthOf } from '@shared/health/health';
 import { type LeaderTrail, nextTrail } from '@shared/health/leader-trail';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
-import { type Live, LiveValue } from '../base/live';
+import type { Live } from '../base/live';
 import { clockRollback } from '../base/scheduling/clock-rollback';
+import { CalmReports } from './calm-reports';
 
 export interface Narration {
   /** Reading it can make the narrator tell all stories again, which takes up to 20 ms. */
@@ -23,7 +23,8 @@ interface LocalSources {
 
 /** Keeps the members' status and their health up to date. A new leader is reported at once, and the story of its election follows. */
 export class LiveHealth implements Disposable {
-  readonly state: LiveValue<MembersReport>;
+  readonly state: Live<MembersReport>;
+  readonly #reports: CalmReports;
   readonly #store = new DisposableStore();
   #cluster: Cluster | null = null;
   #trail: LeaderTrail = [];
@@ -35,11 +36,15 @@ export class LiveHealth implements Disposable {
   constructor(
     private readonly members: Live<MembersState>,
     private readonly local: LocalSources | null,
+    /** Changes when a user asks the members, and so expects to see each answer. */
+    refreshes?: Live<unknown>,
   ) {
     this.#stories = local?.timeline.storiesSoFar ?? [];
     this.#lastLeader = this.#stories.findLast(({ leader }) => leader !== null)?.leader ?? null;
     this.#store.add(members.onChange(() => this.#updateSoon()));
-    this.state = new LiveValue(this.#report());
+    this.#reports = this.#store.add(new CalmReports(this.#report()));
+    this.state = this.#reports.state;
+    if (refreshes) this.#store.add(refreshes.onChange(() => this.#reports.wake()));
     if (!local) return;
     this.#store.add(local.cluster.onChange(() => this.#updateSoon()));
     this.#store.add(local.timeline.onChange(() => this.#narrateSoon(local)));
@@ -58,7 +63,7 @@ export class LiveHealth implements Disposable {
       this.#isDue = false;
       const report = this.#report();
       if (this.local && report.leader !== this.state.value.leader) this.#narrateSoon(this.local);
-      if (!isDeepStrictEqual(report, this.state.value)) this.state.value = report;
+      if (!this.#store.disposed) this.#reports.take(report);
     });
   }
 

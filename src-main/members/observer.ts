@@ -18,6 +18,7 @@ import type { ObservedEndpoint } from './row';
 import { SilentMembers } from './silent-members';
 import { SplitBrain } from './split-brain';
 import { Stalls } from './stalls';
+import { Turns } from './turns';
 
 export interface MemberObserverOptions {
   /** The interval between two calls to a member while all is well, in milliseconds; read before each call. */
@@ -67,6 +68,7 @@ export class MemberObserver implements Disposable {
   readonly #known: KnownMembers;
   readonly #leaderless: FastPollWindow;
   readonly #silentMembers: SilentMembers;
+  readonly #turns: Turns | undefined;
   readonly #stalls = new Stalls();
   readonly #hiddenElection = new HiddenElection();
   readonly #divisions: Disposable;
@@ -81,6 +83,7 @@ export class MemberObserver implements Disposable {
     this.#options = options;
     this.lineage = options.credentials?.lineage ?? new Lineage();
     this.#clock = options.clock ?? (() => performance.now());
+    this.#turns = options.leaderByLog && new Turns(this.#clock);
     this.#leaderless = new FastPollWindow(this.#clock, false);
     this.#silentMembers = new SilentMembers(this.#clock, EXPECT_MS, () => this.#publish());
     this.#splitBrain =
@@ -144,6 +147,7 @@ export class MemberObserver implements Disposable {
   /** Call this when something is about to change that the members do not know yet: polls all of them fast for 4 s. */
   expectChange(): void {
     this.#expectUntil = this.#clock() + EXPECT_MS;
+    this.#turns?.end();
     this.#schedule();
   }
 
@@ -167,6 +171,7 @@ export class MemberObserver implements Disposable {
       endpoints: () => this.#endpoints.length,
       refreshMs: this.#options.intervalMs,
       hurriedMs: () => this.#hurriedMs(),
+      isResting: () => this.#turns?.isResting(url, this.#options.intervalMs()) ?? false,
       changed: () => this.#publish(),
       answered: (channel, row) => this.#answered(channel, row),
       identified: (channel) => {
@@ -243,6 +248,7 @@ export class MemberObserver implements Disposable {
     const { value } = this.#state;
     const clusters = this.#clusters;
     const isLost = (row: MemberRow) => this.#silentMembers.isRecent(row);
+    this.#turns?.take(rows);
     this.#silentMembers.update(rows);
     if (!this.#options.isLocal) this.#hiddenElection.look([...this.#probes.values()]);
     if (clusters === null) this.#splitBrain?.look(rows);

@@ -36,6 +36,8 @@ export interface ProbeOwner {
   refreshMs(): number;
   /** How soon to ask again because of what is known of other members; null when there is no hurry. */
   hurriedMs(): number | null;
+  /** Whether to leave out the regular call that is due. */
+  isResting?(): boolean;
   /** The row changed. */
   changed(): void;
   /** The member behind `channel` answered. */
@@ -120,6 +122,10 @@ export class MemberProbe implements Disposable {
     const intervalMs = Math.min(this.owner.refreshMs(), isSettled(this.#row) ? Infinity : MAX_WAIT_MS);
     const delay = delayMs(this.#latest, now, fastMs && fastMs * shares, intervalMs);
     const poll = () => {
+      if (fastMs === null && this.owner.isResting?.()) {
+        this.#latest = { startedAt: this.owner.clock(), endedAt: this.owner.clock() };
+        return this.schedule();
+      }
       if (fastMs !== null && !this.owner.isLocal)
         this.#restsUntil = this.owner.clock() + this.#fastCalls.spend();
       void this.ask();

@@ -41,6 +41,11 @@ export function named(row: MemberRow, name: string): MemberRow {
   return row.name === name ? row : { ...row, name };
 }
 
+/** What a row says, apart from when and how fast its member answered. */
+export function withoutTimes(row: MemberRow): MemberRow {
+  return { ...row, roundTripMs: null, at: null };
+}
+
 /** What the other members show about a member. */
 export interface Marks {
   readonly isUnlisted: boolean;

@@ -1,11 +1,15 @@
 import { execFileSync } from 'node:child_process';
 import { TestHome } from '../support/app/home';
+import { processesWith } from '../support/app/leaks';
 import { CLI } from '../support/cli';
-import { median, print } from './measure';
+import { median, print, until } from './measure';
 
-const ROUNDS = 31;
+const [ROUNDS, COLD_ROUNDS] = [31, 7];
 
-/** Measures the command from its start to its end, with three nodes running. The floor is `node -e 0`, run in turns with it. */
+/**
+ * Measures the command from its start to its end, with three nodes running, and `ls` when it must start its engine.
+ * The floor is `node -e 0`, run in turns with it.
+ */
 export async function cli(): Promise<void> {
   const home = await TestHome.make();
   // With this variable, every start of Node reads certificates first, which would flatter the ratios.
@@ -16,6 +20,13 @@ export async function cli(): Promise<void> {
     return performance.now() - began;
   };
   try {
+    const cold = [];
+    for (let round = 0; round < COLD_ROUNDS; round++) {
+      cold.push({ floor: time('-e', '0'), value: time(CLI, 'ls') });
+      await until(() => processesWith(`background.js ${home.data}`).length === 0 || null, 10_000, 50);
+    }
+    const floor = median(cold.map((round) => round.floor));
+    print({ name: 'cli.withEngine', value: median(cold.map(({ value }) => value)), unit: 'ms', floor });
     time(CLI, 'up');
     const rounds = Array.from({ length: ROUNDS }, () => ({
       floor: time('-e', '0'),

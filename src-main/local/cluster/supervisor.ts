@@ -62,7 +62,8 @@ export class Supervisor implements Disposable {
       ),
     );
     if (living.length > 0) {
-      const found = await this.#table.look(living.map(({ process }) => process.pid));
+      const pids = living.map(({ process }) => process.pid);
+      const found = this.#table.glance?.(pids) ?? (await this.#table.look(pids));
       for (const { node, process } of living) node.seen(process, found.get(process.pid));
     }
     for (const cluster of clusters) cluster.watch.observe();

@@ -8,6 +8,9 @@ export interface Inodes {
   readonly log?: { readonly name: string; readonly inode: number } | undefined;
 }
 
+/** How long a look holds that found the data in place. Milliseconds. */
+const HOLDS_MS = 1500;
+
 /**
  * Whether the data of a running process is still where it was. A process goes on with deleted files, and all that it
  * writes is lost when it ends. etcd replaces its database, but never the folder `member` or a file of its log, and never leaves its
@@ -17,6 +20,7 @@ export class DataPresence {
   readonly #folder: string;
   #inodes: Inodes | null;
   #hasServed: boolean;
+  #foundAt = -Infinity;
 
   /** `inodes` are those of an earlier app, which saw the same process serve. */
   constructor(dataFolder: string, inodes: Inodes | null = null) {
@@ -40,6 +44,14 @@ export class DataPresence {
       // What may not be looked at is not gone.
       return false;
     }
+  }
+
+  /** As `isGone`, for those who ask many times a second: it does not look again soon after it has found all files. */
+  seemsGone(hasServed: boolean): boolean {
+    if (performance.now() - this.#foundAt < HOLDS_MS) return false;
+    const isGone = this.isGone(hasServed);
+    if (!isGone && this.#inodes?.log) this.#foundAt = performance.now();
+    return isGone;
   }
 
   /** The process serves, so its log is there now. The app may close before the next look. */

@@ -252,7 +252,7 @@ export class LocalNode {
     if (!this.#process) return;
     const health = nextHealth(this.#health, {
       ...seen,
-      dataGone: this.#data.isGone(this.#health.kind === 'up'),
+      dataGone: this.#data.seemsGone(this.#health.kind === 'up'),
       now: new Date(),
       mayStart: performance.now() < this.#startUntil,
     });

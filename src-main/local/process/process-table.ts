@@ -8,6 +8,8 @@ export interface ProcessTable {
   list(): Promise<readonly ProcessEntry[]>;
   /** The entries of those pids that exist, zombies included. */
   look(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessEntry>>;
+  /** As `look`, for one caller that polls. The command and program of an entry may be two seconds old. */
+  glance?(pids: readonly number[]): ReadonlyMap<number, ProcessEntry>;
   /**
    * Whether the process works in another folder than the one that has this path now, such as one that was renamed or
    * removed since. Missing where the system does not tell.

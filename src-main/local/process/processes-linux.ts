@@ -8,6 +8,9 @@ import type { ProcessTable } from './process-table';
 const TICKS_PER_SECOND = 100;
 const NOT_OURS: ReadonlySet<string> = new Set(['ENOENT', 'ESRCH', 'EACCES', 'EPERM']);
 
+/** How long the rest of an entry holds, while its process has the same name, start and state. Milliseconds. */
+const HOLDS_MS = 2000;
+
 type ReadText = (path: string) => string;
 
 /**
@@ -17,6 +20,7 @@ type ReadText = (path: string) => string;
 export class LinuxProcesses implements ProcessTable {
   readonly intervalMs = 200;
   readonly #readText: ReadText;
+  #watched = new Map<number, { readonly sign: string; readonly at: number; readonly entry: ProcessEntry }>();
 
   /** `readText` reads a file of /proc as text. */
   constructor(readText: ReadText = (path) => readFileSync(path, 'utf8')) {
@@ -33,6 +37,21 @@ export class LinuxProcesses implements ProcessTable {
   look(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessEntry>> {
     const entries = pids.flatMap((pid) => this.#entryOf(pid) ?? []);
     return Promise.resolve(new Map(entries.map((entry) => [entry.pid, entry])));
+  }
+
+  /** Reads one file for a process that has not changed, in place of four. */
+  glance(pids: readonly number[]): ReadonlyMap<number, ProcessEntry> {
+    const [before, at] = [this.#watched, performance.now()];
+    this.#watched = new Map();
+    for (const pid of pids) {
+      const text = this.#read(pid, 'stat') ?? '';
+      const sign = JSON.stringify([text.slice(0, text.lastIndexOf(')')), parseStat(text)]);
+      const known = before.get(pid);
+      const holds = known?.sign === sign && at - known.at < HOLDS_MS;
+      const entry = holds ? known.entry : this.#entryOf(pid);
+      if (entry) this.#watched.set(pid, holds ? known : { sign, at, entry });
+    }
+    return new Map([...this.#watched].map(([pid, { entry }]) => [pid, entry]));
   }
 
   worksElsewhere(pid: number, folder: string): boolean {
