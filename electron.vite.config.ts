@@ -12,8 +12,15 @@ const SPEED_UPS = ['bufferutil', 'utf-8-validate', 'cpu-features', /sshcrypto\.n
 /** grpc-js asks for it only to serve channelz and to read ORCA's load reports. It would be a seventh of the engine. */
 const GRPC_SERVER_PART = '@grpc/proto-loader';
 
-/** Less to parse at each start. Names stay, so that the details of an unexpected error can be read. */
-const minify = { compress: true, mangle: false };
+/**
+ * Less to parse at each start. The names of functions and classes stay, so that the details of an unexpected error can be
+ * read. A single character beyond ASCII would make V8 decode a file slowly, and keep two bytes for each of its characters.
+ */
+const minify = {
+  compress: true,
+  mangle: { keepNames: true },
+  codegen: { removeWhitespace: true, asciiOnly: true },
+};
 
 /*
  * Main and preload are CommonJS, because a sandboxed preload must be. The targets are those of the oldest runtime

@@ -33,8 +33,10 @@ const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
 export function formatBytes(bytes: number): string {
   let [value, power] = [bytes, 0];
   for (; value >= 1023.5 && power < BINARY.length - 1; power++) value /= 1024;
-  const digits =
-    power === 0 || value >= 100 ? grouped(Math.round(value)) : figure(value, value < 10 && power > 2 ? 2 : 1);
+  const places = value < 10 && power > 2 ? 2 : 1;
+  // English needs no formatter, whose start would be a tenth of `quorate status`.
+  const small = () => (spoken().locale === 'en-US' ? Number(value.toFixed(places)) : figure(value, places));
+  const digits = power === 0 || value >= 100 ? grouped(Math.round(value)) : small();
   return `${digits} ${BINARY[power] ?? ''}`;
 }
 
