@@ -223,6 +223,26 @@ it('a list that sticks to its end has its new last rows at once, in one call for
   }
 });
 
+it('a list that is drawn again while its last rows load does not fetch the rows that it has left', async () => {
+  const { area, list, streams, takeAsked } = open(true);
+  const draw = () => Array.from({ length: 30 }, (_, at) => list.row(970 + at));
+  await flushPromises();
+  streams[0]?.signal(1000);
+  await flushPromises();
+  draw();
+  await flushPromises();
+  takeAsked();
+  const rows = area.rows.bind(area);
+  vi.spyOn(area, 'rows').mockImplementationOnce((...asked) => {
+    draw();
+    return rows(...asked);
+  });
+  streams[0]?.signal(3000);
+  await flushPromises();
+  expect(takeAsked()).toEqual([{ from: 2970, to: 3000 }]);
+  expect(list.peek(2999)).toBe('a 2999');
+});
+
 it('the rows around those in view come when the list rests', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

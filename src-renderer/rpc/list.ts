@@ -117,7 +117,8 @@ export function useList<Q, R>(
       );
       const first = answer.from + answer.dropped;
       if (live.state.value?.view === view) show(signal, { ...answer, view, first });
-      if (asked === wanted) asked = range;
+      // A list that was drawn again meanwhile has asked for the same rows, by their old numbers.
+      if (asked.from === wanted.from && asked.to === wanted.to) asked = range;
     } catch {
       // The view ended or the transport broke. The stream reports that, and its next signal fetches again.
       if (shown.value?.view !== signal.view) show(signal, { ...signal, first: 0, rows: [] });
