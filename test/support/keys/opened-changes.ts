@@ -39,7 +39,7 @@ export function openChanges(
   async function endOf({ job }: { readonly job: string }) {
     const ended = () =>
       jobs.state.value.jobs.find(({ id, status }) => id === job && status.state !== 'running');
-    return (await until('the job has ended', ended, WITHIN_MS)).status;
+    return (await until('the job has ended', ended, { deadlineMs: WITHIN_MS })).status;
   }
 
   /** Plans a change, and starts its job after `review`. Throws the failure of its plan. */
