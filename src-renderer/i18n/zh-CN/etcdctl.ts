@@ -1,0 +1,47 @@
+import type { Translation } from '@shared/language';
+import type en from '../en/etcdctl';
+
+export default {
+  list: '你的操作对应的 etcdctl 命令',
+  toolbar: 'etcdctl 日志筛选',
+  area: '区域',
+  areas: { all: '全部', members: '集群', keys: '键值', watch: 'Watch', leases: '租约', access: '访问控制' },
+  column: { time: '时间', result: '结果', area: '区域', command: '命令' },
+  allConnections: '所有连接',
+  allConnectionsHint: '显示所有连接的命令',
+  search: '搜索命令',
+  searchHint: '键、命令或参数…',
+  count: '{n} 条命令',
+  dropped: '已丢弃 {n} 条较早的命令',
+  droppedHint: '应用运行期间保留最近 2,000 条命令，最多 8 MiB。',
+  ok: '成功',
+  failed: '失败：{what}',
+  partlyDone: '未完成即停止',
+  notRunnable: '无法运行',
+  deletesMore: '也会删除较新的键',
+  oldEndpoints: '旧端点',
+  moved: '此命令当时在 {endpoints} 上运行，连接现已改用其他端点。',
+  caveat: {
+    nul: '此键含有 NUL 字节。程序参数不能包含它，因此任何 Shell 都无法运行此命令。',
+    chosenId: 'etcdctl 创建租约时不能指定 ID，只能指定秒数。',
+    leadingDash: 'etcdctl 会把以短横线开头的被监听键误认为参数。',
+    cut: '此日志不保留超过 64 KiB 的值，命令中只有它的开头。',
+    firstKeys: '此变更太大，一条命令容纳不下。此命令只写入前几个键。',
+    keptNewer:
+      'Quorate 只删除了统计时已存在的键，而此命令也会删除较新的键。',
+  },
+  cut: '{n} 个字符',
+  copy: '复制命令',
+  copied: '已复制命令',
+  gone: '此命令已从日志中丢弃。',
+  run: '输入到新终端，但不按 Enter',
+  tooLong: '命令太长，无法输入，请改用复制',
+  noTerminal: '终端未启用',
+  empty: {
+    title: '暂无命令',
+    text: '你在此窗口中的操作如有对应的 etcdctl 命令，会列在这里。',
+    noMatch: '没有匹配的命令',
+    noMatchText: '筛选条件可能隐藏了部分命令。',
+    clear: '清除筛选',
+  },
+} satisfies Translation<typeof en>;

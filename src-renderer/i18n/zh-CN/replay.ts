@@ -1,0 +1,47 @@
+import type { Translation } from '@shared/language';
+import type en from '../en/replay';
+
+export default {
+  title: '回放',
+  save: '保存录制文件',
+  saveHint: '将此时间线及其负载和日志保存为一个文件',
+  saved: '已保存录制文件',
+  savedText: '可在“回放”中播放。',
+  empty: '回放故障转移',
+  emptyText:
+    '将任意 etcd 集群的日志拖到此处，即可查看其选举过程。支持纯文本、gzip，以及 journalctl、docker compose 或 kubectl 的输出。要录制自己的运行过程，请在“时间线”中点击“保存录制文件”。',
+  open: '打开日志或录制文件…',
+  loading: '正在加载文件：{percent}%',
+  reading: '正在读取文件…',
+  opening: '正在打开录制文件…',
+  recording: '录制文件',
+  notLive: '录制文件，非实时',
+  fromLogs: '来自日志，非实时',
+  copyPath: '复制文件路径',
+  pathCopied: '已复制路径。任何人都能用 Quorate 打开此文件。',
+  delete: '删除录制文件…',
+  deleteTitle: '删除录制文件“{name}”？',
+  deleteText: '这将删除它在 Quorate 数据目录中的文件。你打开的原文件不受影响。',
+  deleteSubmit: '删除',
+  play: '播放',
+  pause: '暂停',
+  back: '上一个事件',
+  forward: '下一个事件',
+  speed: '速度',
+  nodes: '此刻的节点',
+  ofRemote: '根据成员状态录制，不含投票过程。',
+  clusters: '这些日志涉及 {n} 个不同的集群，解说可能将它们混淆。',
+  skipped:
+    '已略过 {n} 行：不是 etcd 的日志，或无法确定所属节点。',
+  cut: '有 {n} 行被截断，可能缺少事件。导出日志时请勿使用分页器，例如用 journalctl --no-pager。',
+  wholeSeconds: '这些日志中的 Raft 时间只精确到秒，时长可能有一秒误差。',
+  clock: {
+    base: '时间以 {node} 的时钟为准。',
+    agrees: '{node} 的时钟一致，误差不超过 {time}。',
+    seems: '{node} 的时钟看来一致。',
+    ahead: '{node} 的时钟快了 {time}（{within}），已校正。',
+    behind: '{node} 的时钟慢了 {time}（{within}），已校正。',
+    oneWay: '仅根据请求推断',
+    unknown: '没有投票记录可用于推断 {node} 的时钟偏差。',
+  },
+} satisfies Translation<typeof en>;
