@@ -63,9 +63,8 @@ export default {
       'Anyone between you and the cluster can read and change everything, passwords included. For testing only.',
     namespace: 'Namespace',
     namespacePlaceholder: 'none',
-    namespaceHint: 'A prefix, such as /app/. You see only its keys, without it.',
-    namespaceChanged:
-      'With another namespace, the bookmarks, watches and undo history of this connection start anew.',
+    namespaceHint: 'A prefix, such as /app/. You see only the keys under it, with the prefix left out.',
+    namespaceChanged: 'Changing the namespace resets this connection’s bookmarks, watches and undo history.',
     namespaceInvalid: 'Type at most 1,000 characters. Write a backslash twice.',
     metrics: 'Metrics addresses',
     metricsPlaceholder: 'same as the endpoints',
@@ -102,12 +101,12 @@ export default {
   note: {
     missing:
       '{names} has no value in what you pasted. Type what it stands for. | {names} have no value in what you pasted. Type what they stand for.',
-    password: 'The password is missing: what you pasted gives no value for {names}. Type the password.',
+    password: 'What you pasted has no value for {names}. Type the password.',
     forwarded: 'The forwarded port replaces {endpoints}. Keep the forwarding running while you connect.',
     unknown:
       'Quorate does not know the setting {names}, and left it out. | Quorate does not know the settings {names}, and left them out.',
     serverPair:
-      'Certificate and key are the server’s own. Most servers, such as those of kubeadm, accept them from a client, too.',
+      'These are the server’s own certificate and key. Most servers, such as kubeadm’s, accept them from a client too.',
     ambiguous:
       'It is not clear where the password in this address ends. Type the endpoints and the password.',
     unverified: 'What you pasted turns certificate verification off.',
@@ -121,7 +120,7 @@ export default {
     nothing: 'What you dropped does not describe a connection.',
     unknown: '{name} does not describe a connection.',
     many: 'Drop at most {n} files at a time. None of these was read.',
-    large: '{name} is too large for a description of a connection.',
+    large: '{name} is too large to describe a connection.',
     noPem: '{name} contains neither a certificate nor a private key.',
     kept: '{name} is used as {what}. Quorate keeps a copy in its data folder, so drop the file again when it is renewed.',
   },
@@ -164,7 +163,7 @@ export default {
     clustersNext: 'A connection is for one cluster: remove the endpoints of the others.',
     twins: 'Several endpoints answer with the same member ID.',
     twinsNext:
-      'They are either addresses of one member, or different clusters that started with the same flags. Quorate compares them once you connect.',
+      'They are one member, or different clusters started with the same flags. Quorate compares them once you connect.',
     leaders: 'More than one member says it is the leader.',
     leadersNext:
       'That can happen briefly during an election, so test again. If it lasts, these are different clusters: keep the endpoints of one.',
@@ -172,8 +171,7 @@ export default {
 
   import: {
     title: 'Import connections',
-    intro:
-      'From an export of Quorate, etcd-workbench (.wbc) or etcdmanager. Your saved connections stay as they are.',
+    intro: 'From a Quorate, etcd-workbench (.wbc) or etcdmanager export. Your saved connections are kept.',
     choose: 'Choose file…',
     chooseOther: 'Choose another file…',
     drop: 'or drop it here',
@@ -188,7 +186,7 @@ export default {
     noConnection: 'It cannot be imported: it does not describe a connection.',
     review: 'Review…',
     reviewOne: 'Review {name}',
-    secrets: 'This file holds passwords or keys without encryption. Delete it after the import.',
+    secrets: 'This file holds unencrypted passwords or keys. Delete it after the import.',
     submit: 'Import | Import {n} connection | Import {n} connections',
     done: '{n} connection was imported | {n} connections were imported',
     close: 'Close',
@@ -236,7 +234,7 @@ export default {
     deadText: 'Retrying automatically. Reason per endpoint:',
     retry: 'Retry now',
     ring: 'Members of {name}',
-    stranger: 'The members name {id} as their leader, and no member of this cluster is known by that ID',
+    stranger: 'The members name {id} as their leader, but no known member has that ID',
     vacant: {
       none: 'The members that answer know of no leader',
       noneKnown: 'The members that answer know of no leader, but the others may have one',

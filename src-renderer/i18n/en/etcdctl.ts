@@ -23,7 +23,7 @@ export default {
     nul: 'This key contains a NUL byte. Program arguments cannot hold one, so no shell can run this line.',
     chosenId: 'etcdctl cannot ask for a lease with a given ID: it only takes the seconds.',
     leadingDash: 'etcdctl mistakes a watched key that starts with a dash for an option.',
-    cut: 'A value of more than 64 KiB was not kept in this log: the line has only its start.',
+    cut: 'This log keeps only the first 64 KiB of a value, so the line is incomplete.',
     firstKeys: 'This change is too large for one line. The line writes only its first keys.',
     keptNewer:
       'Quorate deleted only the keys that existed when it counted them. This line would delete newer keys too.',
@@ -37,7 +37,7 @@ export default {
   noTerminal: 'The terminal is off',
   empty: {
     title: 'No commands yet',
-    text: 'Your actions in this window are listed here as etcdctl commands, where such a command exists.',
+    text: 'Your actions in this window appear here as etcdctl commands, where one exists.',
     noMatch: 'No commands match',
     noMatchText: 'The filter may hide some.',
     clear: 'Clear filter',

@@ -31,7 +31,7 @@ export default {
     after: 'After the write',
     change: { created: 'New', changed: 'Changed', deleted: 'Deleted', written: 'Written' },
     unknown: {
-      before: 'The present value cannot be shown: it is too large, or could not be read.',
+      before: 'The current value is too large to show, or could not be read.',
       after: 'The new value is too large to show.',
     },
     absent: 'This key does not exist.',

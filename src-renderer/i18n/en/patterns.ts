@@ -49,7 +49,7 @@ export default {
   },
   inEtcd: 'In etcd',
   status: { loading: 'Loading…', live: 'Live', stale: 'Not live' },
-  staleText: 'This is what etcd said last.',
+  staleText: 'This is etcd’s last answer.',
   empty: {
     discovery: 'No instance is registered.',
     config: 'There are no settings yet.',

@@ -49,7 +49,7 @@ export default {
   },
   hint: {
     start: 'Starts a new process',
-    resume: 'It goes on where it was',
+    resume: 'It continues where it left off',
     reconnect: 'It can reach etcd again',
     campaign: 'It joins the end of the queue',
     proclaim: 'It changes its value and stays the leader',

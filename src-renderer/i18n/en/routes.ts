@@ -42,7 +42,7 @@ export default {
     proxy: 'host:port',
     proxyUser: 'none',
     pod: 'etcd-0',
-    podNamespace: 'the context’s',
+    podNamespace: 'from the context',
     context: 'the current one',
   },
 

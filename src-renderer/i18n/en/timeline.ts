@@ -6,7 +6,7 @@ export default {
   moments: '{n} event | {n} events',
   chart: 'What each node was over time',
   chartHint:
-    'The wheel or + and - zoom, arrows or a drag move, and a drag with Shift zooms to a range. Home shows everything, End the latest. “Events” lists the same.',
+    'Zoom with the wheel, + and -, or Shift and a drag. Move with the arrows or a drag. Home shows everything, End the latest. “Events” lists the same.',
   shown: 'From {from} to {to}',
   toolbar: 'Timeline',
   now: 'Now',
@@ -125,7 +125,7 @@ export default {
     cutOff: 'is cut off from all other nodes',
     healed: 'reaches all other nodes again',
     pauses: 'is paused',
-    resumes: 'goes on after a pause',
+    resumes: 'resumes after a pause',
   },
   empty: {
     noCluster: 'No cluster, no timeline',

@@ -29,8 +29,7 @@ export default {
     access: '访问模式',
     endpoints: '端点',
     endpointsPlaceholder: 'https://etcd-1.example:2379',
-    endpointsHint:
-      '每行一个。也可以粘贴 etcdctl 命令、ETCDCTL_… 变量或清单，或拖入这类文件和证书。',
+    endpointsHint: '每行一个。也可以粘贴 etcdctl 命令、ETCDCTL_… 变量或清单，或拖入这类文件和证书。',
     pasted: '已根据粘贴的内容填写：{what}。',
     pastedNothing: '粘贴的内容中没有可用的设置。',
     drop: '松开以填写连接',
@@ -40,8 +39,7 @@ export default {
     password: '密码',
     passwordKept: '不输入则沿用已保存的密码。',
     passwordGoesTo: '如不输入新密码，已保存的密码将发往 {endpoints}。',
-    secretsInMemory:
-      '此系统没有安全存储，密码和口令只保留到 Quorate 退出。',
+    secretsInMemory: '此系统没有安全存储，密码和口令只保留到 Quorate 退出。',
     passwordElsewhere: '请输入密码：已保存的密码属于其他端点或 TLS 设置。',
     passwordInMemory: '此系统没有安全存储，密码只保留到 Quorate 退出。',
     inTheOpen: '使用 http:// 时，密码以明文在网络中传输。',
@@ -61,18 +59,15 @@ export default {
     serverNamePlaceholder: '端点的主机名',
     serverNameHint: '服务器证书必须与此名称匹配',
     skipVerify: '跳过证书验证（不安全）',
-    skipVerifyHint:
-      '你与集群之间的任何人都能读取和篡改全部内容，包括密码。仅供测试。',
+    skipVerifyHint: '你与集群之间的任何人都能读取和篡改全部内容，包括密码。仅供测试。',
     namespace: '命名空间',
     namespacePlaceholder: '无',
     namespaceHint: '一个前缀，如 /app/。只显示其下的键，并省略该前缀。',
-    namespaceChanged:
-      '更换命名空间后，此连接的书签、Watch 和撤销历史将重新开始。',
+    namespaceChanged: '更换命名空间后，此连接的书签、Watch 和撤销历史将重新开始。',
     namespaceInvalid: '最多 1,000 个字符。反斜杠请写两次。',
     metrics: '指标地址',
     metricsPlaceholder: '与端点相同',
-    metricsHint:
-      '用于设置了 --listen-metrics-urls 的成员，如 http://127.0.0.1:2381。多个地址用逗号分隔。',
+    metricsHint: '用于设置了 --listen-metrics-urls 的成员，如 http://127.0.0.1:2381。多个地址用逗号分隔。',
     metricsUser: '请去掉用户和密码，它们不会发往指标地址。',
     roundTrip: '超时',
     roundTripHint: '预计的最长往返时间。网络很慢时请调大。',
@@ -82,8 +77,7 @@ export default {
     connect: '保存并连接',
     delete: '删除…',
     saved: '已保存 {name}',
-    keptAlive:
-      'Quorate 正在此保活 {n} 个租约。如果连接不再指向此集群，租约将过期，其键也会被删除。',
+    keptAlive: 'Quorate 正在此保活 {n} 个租约。如果连接不再指向此集群，租约将过期，其键也会被删除。',
     changedElsewhere: '另一个窗口更改了此连接。',
     changedElsewhereText: '你未编辑的字段已显示新设置。',
     restored: '已恢复未保存的更改。',
@@ -100,21 +94,16 @@ export default {
   },
 
   note: {
-    missing:
-      '粘贴的内容没有给出 {names} 的值，请手动填写。',
+    missing: '粘贴的内容没有给出 {names} 的值，请手动填写。',
     password: '缺少密码：粘贴的内容没有给出 {names} 的值。请输入密码。',
     forwarded: '已用转发的端口替换 {endpoints}。连接期间请保持端口转发运行。',
-    unknown:
-      'Quorate 无法识别设置 {names}，已将其忽略。',
-    serverPair:
-      '这是服务器自己的证书和私钥。多数服务器（如 kubeadm 部署的）也允许客户端使用它们。',
-    ambiguous:
-      '无法判断此地址中的密码到哪里结束。请手动输入端点和密码。',
+    unknown: 'Quorate 无法识别设置 {names}，已将其忽略。',
+    serverPair: '这是服务器自己的证书和私钥。多数服务器（如 kubeadm 部署的）也允许客户端使用它们。',
+    ambiguous: '无法判断此地址中的密码到哪里结束。请手动输入端点和密码。',
     unverified: '粘贴的内容关闭了证书验证。',
     srv: 'Quorate 不会通过 DNS（{domain}）查找端点。请手动输入端点。',
     published: '容器的端口 {port} 映射为本机的 {published}，已用它替换 {endpoint}。',
-    inside:
-      '{names} 只存在于容器网络中，文件也未映射其端口。请输入本机能访问的端点。',
+    inside: '{names} 只存在于容器网络中，文件也未映射其端口。请输入本机能访问的端点。',
   },
   drop: {
     nothing: '拖入的内容不是连接配置。',
@@ -149,8 +138,7 @@ export default {
     summary: '{n} 个端点中有 {ok} 个可用',
     routeBroken: '连接方式不通，未测试任何端点',
     certificate: { server: '服务器证书', client: '客户端证书', ca: 'CA 证书' },
-    validUntil:
-      '有效期至 {date}，不足一天 | 有效期至 {date}，还剩 {n} 天',
+    validUntil: '有效期至 {date}，不足一天 | 有效期至 {date}，还剩 {n} 天',
     expired: '已于 {date} 过期',
     asking: '测试中…',
     ok: '有响应',
@@ -162,8 +150,7 @@ export default {
     clusters: '这些端点属于不同的集群。',
     clustersNext: '一个连接只对应一个集群，请移除其他集群的端点。',
     twins: '多个端点返回了相同的成员 ID。',
-    twinsNext:
-      '它们可能是同一成员的多个地址，也可能是用相同参数启动的不同集群。Quorate 会在连接后比对。',
+    twinsNext: '它们可能是同一成员的多个地址，也可能是用相同参数启动的不同集群。Quorate 会在连接后比对。',
     leaders: '有多个成员自称 Leader。',
     leadersNext:
       '选举期间可能短暂出现这种情况，请重新测试。如果一直如此，说明它们属于不同的集群，请只保留一个集群的端点。',
@@ -171,8 +158,7 @@ export default {
 
   import: {
     title: '导入连接',
-    intro:
-      '支持 Quorate、etcd-workbench（.wbc）或 etcdmanager 导出的文件。已保存的连接不受影响。',
+    intro: '支持 Quorate、etcd-workbench（.wbc）或 etcdmanager 导出的文件。已保存的连接不受影响。',
     choose: '选择文件…',
     chooseOther: '选择其他文件…',
     drop: '或拖到此处',
@@ -205,8 +191,7 @@ export default {
   remove: {
     title: '删除连接 {name}？',
     text: 'Quorate 将删除此连接及其密码，但已打开的终端在关闭前仍可访问集群。它的 Watch 连同日志和提醒一并结束，不再写入文件。负载或实验场会停止，健康的集群会在一分钟内删除它们的键。集群本身继续运行。',
-    keptAlive:
-      'Quorate 正在此保活 {n} 个租约。删除连接后，租约很快会过期，其键也会被删除。',
+    keptAlive: 'Quorate 正在此保活 {n} 个租约。删除连接后，租约很快会过期，其键也会被删除。',
     submit: '删除连接',
     cancel: '取消',
   },

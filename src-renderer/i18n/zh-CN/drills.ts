@@ -100,8 +100,7 @@ export default {
   },
   undecidedHint:
     '可能有其他客户端更改了负载的键；也可能是负载提前结束、操作过少或过多，或结束时无法读取自己的键。',
-  revokedHint:
-    'etcd 不会报告租约是过期还是被撤销。如果演练期间有人撤销了租约，那不是 etcd 的问题。',
+  revokedHint: 'etcd 不会报告租约是过期还是被撤销。如果演练期间有人撤销了租约，那不是 etcd 的问题。',
   promises: '保证',
   promise: {
     script: '每一步都按计划进行',
@@ -112,7 +111,11 @@ export default {
     lease: '没有租约提前过期',
     lock: '锁从未同时有两个持有者',
   },
-  outcome: { held: '（已检验 {checked} 项）', broken: '（被打破：{wrong} 项有误）', undecided: '（无法判定）' },
+  outcome: {
+    held: '（已检验 {checked} 项）',
+    broken: '（被打破：{wrong} 项有误）',
+    undecided: '（无法判定）',
+  },
   operations: {
     tried: '全部操作',
     acknowledged: '已确认',
@@ -120,8 +123,7 @@ export default {
     unknown: '其中结果未知',
     lost: '丢失',
   },
-  unknownHint:
-    '结果未知的写入没有得到明确答复，可能已生效，也可能没有。只有已确认的写入才谈得上丢失。',
+  unknownHint: '结果未知的写入没有得到明确答复，可能已生效，也可能没有。只有已确认的写入才谈得上丢失。',
   leader: 'Leader',
   failovers: 'Leader 切换',
   failover: {

@@ -27,8 +27,7 @@ export default {
     leadingDash: 'etcdctl 会把以短横线开头的被监听键误认为参数。',
     cut: '此日志不保留超过 64 KiB 的值，命令中只有它的开头。',
     firstKeys: '此变更太大，一条命令容纳不下。此命令只写入前几个键。',
-    keptNewer:
-      'Quorate 只删除了统计时已存在的键，而此命令也会删除较新的键。',
+    keptNewer: 'Quorate 只删除了统计时已存在的键，而此命令也会删除较新的键。',
   },
   cut: '{n} 个字符',
   copy: '复制命令',

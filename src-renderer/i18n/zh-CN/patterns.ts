@@ -4,8 +4,7 @@ import type en from '../en/patterns';
 export default {
   title: '应用场景',
   noCluster: 'etcd 能用来做什么',
-  noClusterText:
-    '服务发现、共享配置、选主和分布式锁：在集群上查看它们，并亲手试验各自如何应对故障。',
+  noClusterText: '服务发现、共享配置、选主和分布式锁：在集群上查看它们，并亲手试验各自如何应对故障。',
   name: {
     discovery: '服务发现',
     config: '共享配置',
@@ -17,8 +16,7 @@ export default {
     title: '概览',
     found: '在 {cluster} 中找到',
     none: '暂未找到。Quorate 能识别 go-zero、gRPC naming、Kratos、Patroni、Kubernetes，以及 etcdctl 的锁和选举。对于其他键，请选择“打开前缀…”。',
-    learn:
-      '实验场会在此集群上运行几个小程序，供你制造故障。启动之前不会写入任何内容。',
+    learn: '实验场会在此集群上运行几个小程序，供你制造故障。启动之前不会写入任何内容。',
   },
   convention: {
     concurrency: 'etcdctl 或 Go',
@@ -114,12 +112,9 @@ export default {
     rollBackUpTo: '回滚截至修订版本 {revision} 的这些变更',
     rollBackOf: '回滚修订版本 {revision}',
     changedSince: '无法回滚：{name} 此后又有变更。',
-    keepsLease:
-      '{names} 将保留租约，并在租约过期时被删除。',
-    regainsLease:
-      '{names} 将重新绑定原来的租约，并在租约过期时被删除。',
-    losesLease:
-      '{names} 将失去租约，不再过期。',
+    keepsLease: '{names} 将保留租约，并在租约过期时被删除。',
+    regainsLease: '{names} 将重新绑定原来的租约，并在租约过期时被删除。',
+    losesLease: '{names} 将失去租约，不再过期。',
     leaseEnded: '如果键原来的租约已过期，回滚后该键不带租约。',
     schema: 'Schema 已变更',
     canaryStarts: '灰度发布已开始',

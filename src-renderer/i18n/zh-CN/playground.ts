@@ -7,10 +7,8 @@ export default {
   running: '运行中',
   start: '启动实验场',
   stop: '停止实验场',
-  keysLeft:
-    '客户端已结束，但未能删除它们的键。etcd 会在租约过期时删除这些键。',
-  outdated:
-    '实验场已停止：集群已被还原，或连接已指向另一个集群',
+  keysLeft: '客户端已结束，但未能删除它们的键。etcd 会在租约过期时删除这些键。',
+  outdated: '实验场已停止：集群已被还原，或连接已指向另一个集群',
   outdatedText: '客户端的租约和修订版本已失效。你可以重新启动实验场。',
   cost: '将在本机启动 {n} 个小程序。它们写入“{cluster}”的 {prefix} 之下，停止时会删除这些键。',
   question: {
@@ -22,10 +20,8 @@ export default {
   answer: {
     discovery:
       '服务器随时上线、下线。每台服务器把自己的地址写入 etcd，调用方从中读取列表。服务器宕机后，它的地址会自动消失。',
-    config:
-      '配置项就是 etcd 中的键。每台服务器都监听它们，变更在几毫秒内就能送达所有服务器，无需重启。',
-    election:
-      '程序的多个副本在 etcd 中排队。排在最前的是 Leader，它故障后由下一个接替。',
+    config: '配置项就是 etcd 中的键。每台服务器都监听它们，变更在几毫秒内就能送达所有服务器，无需重启。',
+    election: '程序的多个副本在 etcd 中排队。排在最前的是 Leader，它故障后由下一个接替。',
     lock: '它们在 etcd 中排队，只有排在最前的才能工作。它若崩溃，锁会自动释放；它若只是卡住，事情就有意思了。',
   },
   clients: '客户端',
@@ -100,8 +96,7 @@ export default {
   resource: {
     title: '共享计数器',
     hint: '它代表 etcd 之外的数据库。持有者读取它，完成工作，再加一写回。',
-    right:
-      '{n} 次写入后值为 {counter}，没有丢失。',
+    right: '{n} 次写入后值为 {counter}，没有丢失。',
     wrong: '{n} 次写入后值为 {counter}，丢失 {lost} 次。',
     refused: '拒绝了 {n} 次迟到的写入。',
     stale: '接受了 {n} 次迟到的写入。',

@@ -31,8 +31,7 @@ export default {
   nodes: '此刻的节点',
   ofRemote: '根据成员状态录制，不含投票过程。',
   clusters: '这些日志涉及 {n} 个不同的集群，解说可能将它们混淆。',
-  skipped:
-    '已略过 {n} 行：不是 etcd 的日志，或无法确定所属节点。',
+  skipped: '已略过 {n} 行：不是 etcd 的日志，或无法确定所属节点。',
   cut: '有 {n} 行被截断，可能缺少事件。导出日志时请勿使用分页器，例如用 journalctl --no-pager。',
   wholeSeconds: '这些日志中的 Raft 时间只精确到秒，时长可能有一秒误差。',
   clock: {

@@ -49,7 +49,7 @@ export default {
 
   ssh: {
     host: 'SSH 主机',
-    hostPlaceholder: '用户{\'@\'}主机:端口，或别名',
+    hostPlaceholder: "用户{'@'}主机:端口，或别名",
     hosts: '~/.ssh/config 中的主机',
     configured: '即 {address}',
     configuredJumps: '即 {address}，经由 {jumps}',
@@ -78,7 +78,7 @@ export default {
   },
 
   problem: {
-    host: '请输入主机，如 bastion.example 或 ann{\'@\'}10.0.0.5:2222。',
+    host: "请输入主机，如 bastion.example 或 ann{'@'}10.0.0.5:2222。",
     sudo: '只有 root 能读取这些证书，请开启此项再连接。',
     presetTls: 'Kubernetes 的 etcd 使用 TLS，每个端点都应以 https:// 开头。',
     proxy: '请输入主机和端口，如 proxy.example:1080。',
@@ -92,8 +92,7 @@ export default {
     title: '信任 SSH 主机 {host}？',
     text: 'Quorate 首次遇到此主机，尚未向它发送任何密码或密钥。',
     fingerprint: '{type} 密钥的指纹',
-    compare:
-      '仅当管理员提供的指纹，或在该主机上运行以下命令得到的指纹与此一致时，才可信任：',
+    compare: '仅当管理员提供的指纹，或在该主机上运行以下命令得到的指纹与此一致时，才可信任：',
     trust: '信任此主机',
     check: '核对主机密钥…',
   },

@@ -22,29 +22,22 @@ export default {
     label: '关于此终端的 etcdctl',
     missing:
       '打开此终端时未安装适用于 etcd {cluster} 的 etcdctl，因此使用 PATH 中的版本。请在“设置”中安装，然后新建终端。',
-    missingUnknown:
-      '打开此终端时未安装 etcdctl，因此使用 PATH 中的版本。请在“设置”中安装，然后新建终端。',
+    missingUnknown: '打开此终端时未安装 etcdctl，因此使用 PATH 中的版本。请在“设置”中安装，然后新建终端。',
     otherMinor:
       '这是 etcdctl {etcdctl}，而集群运行的是 etcd {cluster}，部分命令有差异。请在“设置”中安装对应版本，然后新建终端。',
-    etcdChanged:
-      '打开此终端后，集群已改用 etcd {cluster}。请新建终端以使用对应的 etcdctl。',
+    etcdChanged: '打开此终端后，集群已改用 etcd {cluster}。请新建终端以使用对应的 etcdctl。',
     renamed: '此终端属于“{name}”，提示符仍显示旧名称。',
-    serverName:
-      'etcdctl 没有参数可指定此连接的服务器名称“{name}”，因此可能拒绝该证书。',
+    serverName: 'etcdctl 没有参数可指定此连接的服务器名称“{name}”，因此可能拒绝该证书。',
     onlyTls: 'etcdctl 不能混用 TLS 和非 TLS 端点，因此只访问 https 端点。',
-    namespace:
-      'etcdctl 不使用此连接的命名空间，能访问集群的所有键。请在每个键前加上“{prefix}”。',
-    withheld:
-      '连接已锁定，而 Quorate 无法阻止此 etcdctl 写入，因此未让它连接。请解锁连接，然后新建终端。',
+    namespace: 'etcdctl 不使用此连接的命名空间，能访问集群的所有键。请在每个键前加上“{prefix}”。',
+    withheld: '连接已锁定，而 Quorate 无法阻止此 etcdctl 写入，因此未让它连接。请解锁连接，然后新建终端。',
     unguarded: '连接现已锁定，但此终端的 etcdctl 仍可写入。',
     throughEngine:
       'etcdctl 通过 Quorate 访问此集群，请保持 Quorate 运行。--cluster 和 --endpoints 会绕过 Quorate，不使用其连接方式和证书。',
     portTaken:
       '打开此终端时，{nodes} 的端口被其他程序占用，因此 etcdctl 不会访问那里。请在所有节点运行后新建终端。',
-    differentClusters:
-      '此终端的端点指向不同的集群。请在“集群”中选定一个，然后新建终端。',
-    outdated:
-      '打开此终端后，连接已被更改。etcdctl 仍按旧设置访问 {endpoints}。请新建终端以使用新设置。',
+    differentClusters: '此终端的端点指向不同的集群。请在“集群”中选定一个，然后新建终端。',
+    outdated: '打开此终端后，连接已被更改。etcdctl 仍按旧设置访问 {endpoints}。请新建终端以使用新设置。',
   },
   readable: '屏幕阅读器模式',
   readableHint: '朗读程序的输出，按 F6 离开终端',
@@ -80,8 +73,7 @@ export default {
     code: 'Shell 已退出，退出码为 {code}。',
     signal: 'Shell 被 {signal} 终止。',
   },
-  otherQuotes:
-    '此命令的引号按 bash 书写，{shell} 的解析方式不同。请复制后修改引号。',
+  otherQuotes: '此命令的引号按 bash 书写，{shell} 的解析方式不同。请复制后修改引号。',
   search: {
     label: '搜索终端',
     none: '未找到',
