@@ -20,7 +20,7 @@ export default {
   stale: 'Reconnecting: newer lines may be missing',
   empty: {
     remote: 'The logs of this cluster are where it runs',
-    remoteText: 'etcd has no call to read logs from elsewhere. The logs of local clusters appear here.',
+    remoteText: 'etcd does not serve its logs. Only the logs of local clusters appear here.',
     noCluster: 'No cluster, no log',
     noClusterText: 'Create a cluster to see what its nodes log, live.',
     create: 'New cluster…',

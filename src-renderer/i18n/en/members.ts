@@ -4,11 +4,11 @@ export default {
   loading: 'Loading clusters…',
   tabs: { label: 'Views of the cluster', overview: 'Overview' },
   unknown: 'Not known',
-  unknownText: 'Quorate does not answer this window, so what the members do now is not known.',
+  unknownText: 'Quorate is not responding, so the members’ state is unknown.',
 
   proxied: {
     title: 'This connection goes through etcd’s gRPC proxy',
-    text: 'The proxy looks like one member, but each answer may come from another. It does not report the progress of a watch, so Keys and watches can say “catching up”, and Patterns “Not live”, whether or not something is missing. If your role allows only a single key, the proxy can drop events when a watch of that key is far behind. With --experimental-leasing-prefix, its cached answers look like a restore, and Quorate then stops renewing leases. To see the members, connect to their own addresses.',
+    text: 'The proxy looks like one member, but each answer may come from another. It reports no watch progress, so views may say “catching up” or “Not live” even when nothing is missing. If your role allows only one key, a watch that lags far can lose events. With --experimental-leasing-prefix, its cached answers look like a restore, and Quorate then stops renewing leases. To see the members, connect to their own addresses.',
     moreKeys: 'This may delete keys that you cannot see',
     namespace:
       'This connection goes through etcd’s gRPC proxy. With --namespace, it lists everybody’s leases but hides their keys outside the namespace. Those are not counted here.',

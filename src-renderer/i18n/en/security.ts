@@ -5,7 +5,7 @@ export default {
     none: 'Your programs connect without a password or a certificate.',
     password: 'Clients must sign in. Quorate makes the user root and its password.',
     tls: 'Client traffic is encrypted. Quorate makes the CA that clients must trust.',
-    'mutual-tls': 'As TLS, and clients must show a certificate. Quorate makes one for you.',
+    'mutual-tls': 'Like TLS, but clients must also show a certificate. Quorate makes one for you.',
   },
   badgeHint: 'Your own programs need what “Credentials…” in the cluster’s menu shows.',
   signedIn: 'User {user}',

@@ -6,7 +6,7 @@ export default {
   rescan: 'Rescan',
   none: 'No etcd yet',
   noneText:
-    'Quorate runs real etcd processes, so it needs the program. Download an official release below: it is checked against its publisher’s SHA-256 before any of it runs, and it stays in Quorate’s own folder.',
+    'Local clusters need the etcd program. Download an official release below. Quorate checks its SHA-256 and keeps it in its own folder.',
   unknownVersion: 'unknown version',
   preferred: 'for new clusters',
   source: { settings: 'your own path', app: 'downloaded', path: 'found on PATH' },

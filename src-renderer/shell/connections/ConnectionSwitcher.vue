@@ -52,7 +52,8 @@ function hintOf(each: Connection): string {
   if (each.kind === 'snapshot') return snapshotText(each.snapshot);
   const { endpoints } = each.remote;
   const first = (endpoints[0] ?? '').replace(/^https?:\/\//, '');
-  const where = t('shell.connection.endpoints', { first, more: endpoints.length - 1 }, endpoints.length);
+  const more = endpoints.length - 1;
+  const where = more > 0 ? t('shell.connection.endpoints', { first, more }) : first;
   return [t('shell.connection.remote'), where, stateOf(each)].filter(Boolean).join(' · ');
 }
 

@@ -53,7 +53,7 @@ export default {
   msInvalid: 'Type a whole number from 0 to {max}.',
   phaseInvalid: 'Type a whole number from {min} to {max}.',
   rateInvalid: 'Type a number from 0.1 to 1,000,000.',
-  nothing: 'Give a delay, a jitter or a speed',
+  nothing: 'Type a delay, jitter or speed',
   table: 'Links between nodes',
   corner: 'from, to',
   way: 'From {from} to {to}: {state}',

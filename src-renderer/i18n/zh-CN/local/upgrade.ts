@@ -1,0 +1,40 @@
+import type { Translation } from '@shared/language';
+import type en from '../../en/local/upgrade';
+
+export default {
+  rolling: {
+    text: '当前运行 etcd {version}。节点将逐个用所选版本重启，数据保留。',
+    backUp: '先保存备份',
+    backUpHint: '备份会列在“存储”标签页中。',
+    enable: 'etcd 校验并启用降级，将数据转换为 {minor} 格式。',
+    followers: '{nodes} 用 etcd {version} 重启，追上进度后再继续下一个。',
+    leader: '{node} 先转移 Leader，最后重启。',
+    onlyVoter: '{node} 用 etcd {version} 重启。',
+    safe: '如有节点无法启动，它会回退到 etcd {before}，切换随即中止。',
+    unsafe: 'etcd {before} 已不在本机，无法启动的节点将不能回退。',
+    pauses: '集群将短暂中断服务',
+    pausesWhy: '投票成员不足三个，任何一个重启期间都没有多数派。',
+    upgrade: '升级',
+    downgrade: '降级',
+    underWay: '正在切换 etcd 版本',
+    finishFirst: '请先完成 etcd 版本切换，或回退',
+    unfinished: '{name} 到 etcd {version} 的切换尚未完成',
+    have: '{nodes} 使用 etcd {version}。',
+    enabled: '降级完成或取消之前，节点无法加入。',
+    finish: '完成切换',
+  },
+  kept: {
+    title: '旧数据目录',
+    text: '每次还原或恢复都会保留各节点原有的数据，可通过“还原快照…”找回。',
+    folder: '文件夹',
+    since: '保留时间',
+    size: '大小',
+    deleteOne: '删除 {folder}…',
+    deleteAll: '全部删除…',
+    busy: '集群正忙',
+    ask: '删除 {n} 个旧数据目录？',
+    askText: '将释放 {size}，且无法撤销。集群当前的数据不受影响。',
+    submit: '删除',
+    failed: '未能删除旧数据',
+  },
+} satisfies Translation<typeof en>;

@@ -1,0 +1,65 @@
+import type { Translation } from '@shared/language';
+import type en from '../en/toolchain';
+
+export default {
+  title: 'etcd',
+  text: '本地集群运行的程序。可同时安装多个版本，每个集群使用各自的版本。',
+  installed: '本机已有',
+  rescan: '重新扫描',
+  none: '暂无 etcd',
+  noneText:
+    'Quorate 运行真实的 etcd 进程，因此需要该程序。请在下方下载官方版本：运行前会用发布者的 SHA-256 校验，并保存在 Quorate 自己的文件夹中。',
+  unknownVersion: '未知版本',
+  preferred: '用于新集群',
+  source: { settings: '自定义路径', app: '已下载', path: '位于 PATH' },
+  noEtcdctl: '不含 etcdctl',
+  unusable: '不可用',
+  problem: '{path}：{problem}',
+  column: { version: '版本', use: '状态', clusters: '使用者', source: '来源', path: '路径' },
+  inUse: '有集群正在使用',
+  actions: 'etcd {name} 的操作',
+  copyPath: '复制路径',
+  pathCopied: '已复制路径',
+  remove: '删除…',
+  removeNow: '删除',
+  removeTitle: '删除 etcd {version}？',
+  removeText: '将从 Quorate 的文件夹中删除其程序，之后可随时重新下载。',
+  keep: '保留',
+  download: {
+    label: '下载官方版本',
+    hint: '支持 3.4 及以上的任意版本。',
+    pinned: '使用 Quorate 内置的 SHA-256 和该版本自带的校验和进行校验。',
+    vouched: '使用该版本自带的 SHA256SUMS 校验。它与下载的文件都来自 {host}，两者是否可信都取决于该站点。',
+    present: '此版本已安装。',
+    invalid: '请输入版本号，如 3.6.18。',
+    start: '下载',
+    offered: '推荐：',
+  },
+  mirror: {
+    label: '下载镜像',
+    hint: '适用于无法访问 GitHub 的网络。镜像需为每个版本提供一个文件夹（如 v3.6.18），内含压缩包和 SHA256SUMS。',
+    placeholder: 'https://mirror.example.com/etcd',
+    invalid:
+      '请输入以 https:// 开头、不含用户名和查询参数的地址。如果镜像需要密码，请设置 QUORATE_RELEASE_BASE。',
+    save: '保存',
+  },
+  package: {
+    label: '或安装系统软件包',
+    command: '命令',
+    hint: '通常比官方版本旧。Quorate 会在 PATH 中找到它。',
+    install: '安装',
+  },
+  path: {
+    label: '自备的 etcd',
+    hint: '添加 etcd 所在的文件夹或文件本身。新集群使用最上面的一项。',
+    placeholder: '/path/to/etcd',
+    add: '添加',
+    list: '已添加的路径',
+    remove: '从列表中移除 {path}',
+  },
+  again: '重试',
+  lacking: {
+    none: '本机还没有 etcd，请先安装。',
+    unusable: '本机的 etcd 均不可用，请先安装一个。',
+  },
+} satisfies Translation<typeof en>;
