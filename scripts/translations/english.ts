@@ -11,7 +11,9 @@ export function hasEnglish(text: string): boolean {
 const KEPT = new Set(
   `leader follower candidate pre learner raft watch watcher schema shell etcd etcdctl etcdutl quorate kubernetes kubectl kubeadm
   port forward peer pod ssh python node java linux windows macos protobuf messagepack gzip base markdown stdin env mvcc prometheus
-  enter esc ctrl shift alt tab get put delete`.split(/\s+/),
+  enter esc ctrl shift alt tab get put del delete zlib zstd latin properties lines curl dbx logger`.split(
+    /\s+/,
+  ),
 );
 
 /** Whether a text without any Chinese has an ordinary word. Abbreviations, flags, paths and placeholders are none. */

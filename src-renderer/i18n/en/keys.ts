@@ -37,7 +37,7 @@ export default {
     after: 'blank at the end',
     inParts: 'letters in parts',
     inPartsHint:
-      'Some letters consist of several characters, such as e and an accent. Another key may look the same and have them as one character.',
+      'A letter is stored in parts, such as e and an accent. A key that looks the same may store it whole.',
     named: '{key} ({marks})',
   },
   toolbar: {
@@ -67,7 +67,7 @@ export default {
     custom: 'Another, or several…',
     customIs: 'Your own: {sign}',
     title: 'Folder delimiter',
-    text: 'One or more characters that separate the segments of a key. This only changes how keys are shown; nothing is written.',
+    text: 'The characters that split keys into folders. Only the view changes; nothing is written.',
     field: 'Delimiters',
     hint: 'Put spaces between several. Write a space as \\x20, and non-text bytes as \\xNN.',
     empty: 'Type at least one character.',
@@ -92,7 +92,7 @@ export default {
     behindHint: 'The cluster has reached revision {reached}. Its changes have not arrived here yet.',
     resuming:
       '{n} key as of revision {revision}, reconnecting… | {n} keys as of revision {revision}, reconnecting…',
-    resumingHint: 'The watch that keeps this list up to date was interrupted and is being resumed.',
+    resumingHint: 'The watch that updates this list was interrupted and is resuming.',
     stopped: '{n} key as of revision {revision} | {n} keys as of revision {revision}',
     stale: 'May be out of date',
     granted: 'Only what user {user} can read: {n} range | Only what user {user} can read: {n} ranges',
@@ -160,10 +160,9 @@ export default {
     noQuorum: 'Its value is read as soon as a member with a leader answers.',
     atMember: 'Read it from one member',
     atMemberHint: 'A serializable read: a member answers from its own data, without asking the others',
-    copyOf:
-      'As {endpoint} has it, at revision {revision}. Without a quorum nobody knows whether it is the latest.',
+    copyOf: 'As {endpoint} has it, at revision {revision}. Without a quorum, this may be out of date.',
     copyAbsent:
-      '{endpoint} has no such key at revision {revision}. Without a quorum nobody knows whether that is the latest.',
+      '{endpoint} has no such key at revision {revision}. Without a quorum, this may be out of date.',
     created: 'Created at revision',
     createdHint: 'Every change in the cluster raises its revision by one. This one created the key.',
     modified: 'Modified at revision',
@@ -271,7 +270,7 @@ export default {
   },
   invalid: {
     title: 'This is not valid {language}',
-    text: 'Whoever reads this key as {language} may fail.',
+    text: 'Programs that read this key as {language} may fail.',
     save: 'Save anyway',
     create: 'Create anyway',
   },

@@ -123,8 +123,7 @@ export default {
       'not-64-bits':
         'An ID has 64 bits: up to 16 hex digits, or -9223372036854775808 to 9223372036854775807 in decimal.',
       'not-hex': 'Use hex digits only, 0 to 9 and a to f. A minus sign may stand before them.',
-      'not-decimal':
-        'Use decimal digits only, with a minus sign before them or none, or start with 0x for hex.',
+      'not-decimal': 'Use only 0 to 9, with an optional minus sign, or start with 0x for hex.',
       zero: '0 means no lease. Choose another ID, or leave this empty.',
     },
     submit: 'Grant',

@@ -20,11 +20,11 @@ export default {
     types: { all: 'PUT and DELETE', put: 'PUT only', delete: 'DELETE only' },
     previous: 'Previous values',
     previousText:
-      'Shows what changed and what was deleted; filters and alerts on these need it, too. Costs etcd one more read for each change.',
+      'Shows the value before each change, which some filters and alerts need. Costs etcd one more read per change.',
     budget: 'Keep in memory',
     budgetOf: '{n} changes or {size}',
     revisionLabel: 'Revision to start from',
-    revisionText: 'Changes since then come first, as far back as the history was not compacted.',
+    revisionText: 'Changes since then come first, unless they were compacted.',
     notARevision: 'A revision is a whole number, 1 or higher.',
     prefixEmpty: 'Type a prefix, or choose Everything.',
     noSuchRevision: 'Revisions end at 9,223,372,036,854,775,807.',
@@ -77,7 +77,7 @@ export default {
     slowHint:
       'A file or an alert is slower than the changes. The rest waits in etcd, unless it is compacted first.',
     unknown: 'not known',
-    unknownHint: 'Quorate does not answer this window, so whether the watch is live is not known.',
+    unknownHint: 'This window is disconnected, so the watch may not be live.',
     stale: 'Reconnecting: newer changes may be missing',
   },
   retry: 'Retry',
@@ -185,7 +185,7 @@ export default {
     hint: 'Tells you when a certain change happens',
     none: 'No alerts',
     noneText:
-      'An alert notifies you, plays a sound or runs a command when a change matches its rule. It lasts as long as this watch, also after a restart, and works while Quorate runs.',
+      'An alert notifies you, plays a sound or runs a command when a change matches its rule. It is kept with this watch, and works while Quorate runs.',
     new: 'New alert…',
     newTitle: 'New alert',
     withoutSearch:

@@ -58,8 +58,7 @@ export default {
     slider: '修订版本，从最早到最新',
     range: '请输入 {oldest} 到 {newest} 之间的修订版本。',
     readOnly: '这是修订版本 {revision}，只能读取。要修改键，请回到当前。',
-    compacted:
-      '修订版本 {revision} 已被压缩，其值已不存在。现在最早的修订版本是 {oldest}。',
+    compacted: '修订版本 {revision} 已被压缩，其值已不存在。现在最早的修订版本是 {oldest}。',
     future: '集群尚未到达修订版本 {revision}，目前为 {newest}。',
     toOldest: '转到最早',
     back: '回到当前',
@@ -79,12 +78,9 @@ export default {
     undoCounted: '撤销此事务（{n} 个键）…',
     undoTitle: '撤销修订版本 {revision}（{n} 个键）',
     reading: '正在读取修订版本 {revision} 的所有键…',
-    beyondWatch:
-      '该事务还修改了此 Watch 未显示的 {n} 个键，它们也包含在内。',
+    beyondWatch: '该事务还修改了此 Watch 未显示的 {n} 个键，它们也包含在内。',
     partial: '如果该事务修改过你无权读取的键，它们不包含在内。',
-    onlyLogged:
-      'etcd 已不再保留该事务。如果它修改过此 Watch 未记录的键，这些键不包含在内。',
-    leftOut:
-      '有 {n} 个键的旧值无法获取，不包含在内。',
+    onlyLogged: 'etcd 已不再保留该事务。如果它修改过此 Watch 未记录的键，这些键不包含在内。',
+    leftOut: '有 {n} 个键的旧值无法获取，不包含在内。',
   },
 } satisfies Translation<typeof en>;

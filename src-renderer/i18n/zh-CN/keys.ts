@@ -36,8 +36,7 @@ export default {
     before: '开头有空白',
     after: '结尾有空白',
     inParts: '含组合字符',
-    inPartsHint:
-      '有些字母由多个字符组成，如 e 加重音符。另一个键可能看起来相同，用的却是单个字符。',
+    inPartsHint: '有些字母由多个字符组成，如 e 加重音符。另一个键可能看起来相同，用的却是单个字符。',
     named: '{key}（{marks}）',
   },
   toolbar: {
@@ -47,8 +46,7 @@ export default {
     anyCase: '区分大小写（搜索词含大写字母时也会区分）',
     exactCase: '区分大小写：只显示大小写一致的键',
     capital: '搜索词含大写字母，因此区分大小写',
-    searchFail:
-      '位置 {position} 的“{found}”不是有效的字节转义。字节请写作 \\xNN，反斜杠写作 \\\\。',
+    searchFail: '位置 {position} 的“{found}”不是有效的字节转义。字节请写作 \\xNN，反斜杠写作 \\\\。',
     hits: '{of} 个键中有 {n} 个匹配',
     searching: '找到 {n} 个，已搜索 {searched} / {of} 个键…',
     newKey: '新建键…',
@@ -90,8 +88,7 @@ export default {
     liveHint: '列表随键的变更实时更新。',
     behind: '{n} 个键，修订版本 {revision}，正在同步…',
     behindHint: '集群已到修订版本 {reached}，相应变更尚未送达。',
-    resuming:
-      '{n} 个键，截至修订版本 {revision}，正在重连…',
+    resuming: '{n} 个键，截至修订版本 {revision}，正在重连…',
     resumingHint: '用于更新此列表的 Watch 已中断，正在恢复。',
     stopped: '{n} 个键，截至修订版本 {revision}',
     stale: '可能已过时',
@@ -106,11 +103,9 @@ export default {
     otherHistoryHint:
       '集群的修订版本从 {from} 变为 {to}：还原过快照，或响应的是另一个集群。已重新加载所有键，无法得知期间的变更。',
     outage: '因连接中断已于 {at} 重新加载',
-    outageHint:
-      '所有端点都曾断开，期间集群可能被还原过，因此重新加载了所有键。',
+    outageHint: '所有端点都曾断开，期间集群可能被还原过，因此重新加载了所有键。',
     otherCluster: '已于 {at} 重新加载：响应的是另一个集群',
-    otherClusterHint:
-      '集群 ID 已改变：此连接指向了另一个集群，或集群已还原。这些键来自当前响应的集群。',
+    otherClusterHint: '集群 ID 已改变：此连接指向了另一个集群，或集群已还原。这些键来自当前响应的集群。',
     retry: '重试',
   },
   range: {
@@ -129,8 +124,7 @@ export default {
     first: '创建第一个键',
     sample: '写入三个示例键',
     noMatch: '没有匹配的键',
-    noMatchText:
-      '已搜索全部 {n} 个键的名称（含已折叠的目录），未搜索值。',
+    noMatchText: '已搜索全部 {n} 个键的名称（含已折叠的目录），未搜索值。',
     noMatchLoading: '暂未找到，已搜索 {searched} / {of} 个键。',
     clear: '清除搜索',
     pane: '选择一个键来查看和编辑它的值，或选择一个目录来操作其中的所有键。双击可在标签页中保持打开。',
@@ -159,10 +153,8 @@ export default {
     noQuorum: '等到有 Leader 的成员响应，就会读取它的值。',
     atMember: '从单个成员读取',
     atMemberHint: '串行读：成员直接返回本地数据，不询问其他成员',
-    copyOf:
-      '这是 {endpoint} 在修订版本 {revision} 的数据。没有多数派，无法确认是否最新。',
-    copyAbsent:
-      '{endpoint} 在修订版本 {revision} 没有此键。没有多数派，无法确认是否最新。',
+    copyOf: '这是 {endpoint} 在修订版本 {revision} 的数据。没有多数派，无法确认是否最新。',
+    copyAbsent: '{endpoint} 在修订版本 {revision} 没有此键。没有多数派，无法确认是否最新。',
     created: '创建修订版本',
     createdHint: '集群每发生一次变更，修订版本就加一。此键创建于该修订版本。',
     modified: '修改修订版本',
@@ -230,24 +222,19 @@ export default {
     history: '集群的历史已改变',
     historyText:
       '还原过快照，或响应的是另一个集群。你的修改基于原历史的修订版本 {base}。此键现在位于修订版本 {revision}，但值可能不同，请先比较再保存。',
-    historyDeleted:
-      '还原过快照，或响应的是另一个集群，其中没有此键。你的修改已保留，保存时会创建此键。',
-    historyGone:
-      '集群的历史已改变，其中没有此键：还原过快照，或响应的是另一个集群。下方是它最后的值。',
+    historyDeleted: '还原过快照，或响应的是另一个集群，其中没有此键。你的修改已保留，保存时会创建此键。',
+    historyGone: '集群的历史已改变，其中没有此键：还原过快照，或响应的是另一个集群。下方是它最后的值。',
     deleted: '此键在你编辑期间被删除',
     deletedText: '你的修改已保留，保存时会重新创建此键。',
     deletedLeased: '你的修改已保留，保存时会重新创建此键，但不带租约。',
-    deletedByLease:
-      '它的租约 {lease} 已结束。你的修改已保留，保存时会重新创建此键，但不带租约。',
+    deletedByLease: '它的租约 {lease} 已结束。你的修改已保留，保存时会重新创建此键，但不带租约。',
     compare: '比较…',
     theirs: '采用对方的',
     gone: '此键已不存在',
     goneText: '它已被删除，或随租约过期。下方是它最后的值。',
-    goneByLease:
-      '它已被删除，或随租约 {lease} 过期，该租约已不存在。下方是此键最后的值。',
+    goneByLease: '它已被删除，或随租约 {lease} 过期，该租约已不存在。下方是此键最后的值。',
     absent: '键不存在',
-    absentText:
-      '集群中没有此键。它可能已被删除、随租约过期，或在还原时丢失。',
+    absentText: '集群中没有此键。它可能已被删除、随租约过期，或在还原时丢失。',
     again: '重新创建…',
     saveAgain: '重新创建',
   },
@@ -264,8 +251,7 @@ export default {
     look: '查看修改',
     value: '{key} 未保存的值',
     orphaned: '已保留你在 {name} 中未保存的修改',
-    orphanedText:
-      '其中 {n} 个键的修改列在键树下方。',
+    orphanedText: '其中 {n} 个键的修改列在键树下方。',
   },
   invalid: {
     title: '这不是有效的 {language}',

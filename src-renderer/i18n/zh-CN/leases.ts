@@ -12,8 +12,7 @@ export default {
   stale: '不是最新',
   staleHint: '自 {since} 起未更新，租约可能已结束或已续约。{reason}',
   staleLink: '正在重连。倒计时以最后一次响应为准。',
-  denied:
-    'etcd 只向有权读取租约全部键的用户列出租约。这里只显示 Quorate 创建过或见过的租约。',
+  denied: 'etcd 只向有权读取租约全部键的用户列出租约。这里只显示 Quorate 创建过或见过的租约。',
   search: '按 ID、键或 TTL 搜索',
   searchHint: 'ID、键或 ttl=60',
   unread: '仍在向 etcd 查询 {n} 个租约…',
@@ -51,9 +50,8 @@ export default {
     dismiss: '忽略',
   },
   renewals: {
-    trying:
-      'Quorate 无法为 {n} 个租约续约，仍在重试',
-    ended: 'Quorate 已停止为 {n} 个租约续约',
+    trying: 'Quorate 无法为 {n} 个租约续约，仍在重试。最近一个：{id}（{connection}）',
+    ended: 'Quorate 已停止为 {n} 个租约续约。最近一个：{id}（{connection}）',
   },
   newLeader: {
     title: '选出了新的 Leader，租约的时间因此延长（发现于 {at}）。',
@@ -84,8 +82,7 @@ export default {
     gone: '租约不存在',
     goneText: '它已过期、已被撤销，或从未在此集群中存在过。',
     ranOut: '此租约已过期',
-    ranOutText:
-      '它也可能是在最后一秒被撤销的。etcd 已删除绑定到它的键。',
+    ranOutText: '它也可能是在最后一秒被撤销的。etcd 已删除绑定到它的键。',
   },
   keys: {
     label: '绑定到此租约的键',
@@ -125,14 +122,12 @@ export default {
       'not-64-bits':
         'ID 为 64 位：最多 16 位十六进制数字，或 -9223372036854775808 到 9223372036854775807 之间的十进制数。',
       'not-hex': '只能使用十六进制数字 0 到 9 和 a 到 f，前面可以带负号。',
-      'not-decimal':
-        '只能使用十进制数字，前面可以带负号；十六进制请以 0x 开头。',
+      'not-decimal': '只能使用十进制数字，前面可以带负号；十六进制请以 0x 开头。',
       zero: '0 表示无租约。请换一个 ID，或留空。',
     },
     submit: '创建',
     done: '已创建租约 {id}，时长 {time}',
-    notKept:
-      '首次续约失败，Quorate 未为它保活。请在过期之前选择“保活”。',
+    notKept: '首次续约失败，Quorate 未为它保活。请在过期之前选择“保活”。',
     lengthened: '你请求的是 {time}，但 etcd 的租约不能短于一次选举所需的时间。',
   },
   revoke: {
@@ -140,8 +135,7 @@ export default {
     text: '租约会立即结束，绑定到它的键会被删除。',
     counting: '正在统计它的键…',
     count: '没有键会随之删除。 | {n} 个键会随之删除。',
-    visible:
-      '没有可见的键会随之删除。 | {n} 个可见的键会随之删除。',
+    visible: '没有可见的键会随之删除。 | {n} 个可见的键会随之删除。',
     unknown: '你无权读取它的全部键，无法得知有多少键会随之删除。',
     changed: '绑定的键已发生变化，未撤销租约。请再次确认以删除这些键。',
     undo: '事后可以找回这些键，但它们不带租约，不会再过期。',
@@ -160,16 +154,12 @@ export default {
     all: '已没有租约。 | 未设置搜索条件，将撤销列表中的全部 {n} 个租约。',
     counting: '正在统计绑定的键…',
     keys: '当前没有绑定的键。 | 将删除 {n} 个键。',
-    atLeast:
-      '无法得知将删除多少个键。 | 至少将删除 {n} 个键：部分租约未统计。',
-    changed:
-      '绑定的键已发生变化，未撤销任何租约。请再次确认，以删除这些键及之后绑定的键。',
-    unsearched:
-      '另有 {n} 个租约尚未搜索，即使匹配也会保留。',
+    atLeast: '无法得知将删除多少个键。 | 至少将删除 {n} 个键：部分租约未统计。',
+    changed: '绑定的键已发生变化，未撤销任何租约。请再次确认，以删除这些键及之后绑定的键。',
+    unsearched: '另有 {n} 个租约尚未搜索，即使匹配也会保留。',
     countAgain: '重新统计',
     byId: '它们是按 ID 匹配的。要搜索它们的键，请输入 key:{search}',
-    found:
-      '已没有与“{search}”匹配的租约。 | 有 {n} 个租约与“{search}”匹配。',
+    found: '已没有与“{search}”匹配的租约。 | 有 {n} 个租约与“{search}”匹配。',
   },
   empty: {
     noCluster: '暂无集群',

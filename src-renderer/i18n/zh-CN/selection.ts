@@ -10,8 +10,7 @@ export default {
   clear: '取消选择',
   moved: '读取期间列表发生了变化，请重新选择。',
   tooLarge: '行数过多，无法逐个选择',
-  tooLargeText:
-    '上限为 {n} 行，或名称合计 {size}。请选择它们所在的目录，或全选后再排除一部分。',
+  tooLargeText: '上限为 {n} 行，或名称合计 {size}。请选择它们所在的目录，或全选后再排除一部分。',
   button: { remove: '删除…', move: '移动…', copy: '复制到…', export: '导出…', lease: '租约…' },
   menu: {
     remove: '删除 {n} 个键…',

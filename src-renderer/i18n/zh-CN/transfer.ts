@@ -13,7 +13,7 @@ export default {
     csv: 'CSV',
     workbench: 'etcd-workbench',
     dbx: 'dbx（JSON）',
-    consul: 'consul kv export',
+    consul: 'consul kv export 的输出',
     'etcd-ui': 'etcd-ui',
     'etcd-dump': '键值 JSON 列表（etcd-dump）',
     env: '.env',
@@ -25,12 +25,9 @@ export default {
     all: '导出所有键…',
     title: '导出键',
     counting: '正在统计键…',
-    cluster:
-      '集群中没有键。 | 集群的全部 {n} 个键，修订版本 {revision}。',
-    folder:
-      '{prefix} 下没有键。 | {prefix} 下的 {n} 个键，修订版本 {revision}。',
-    selected:
-      '所选的键已不存在。 | 所选的 {n} 个键，修订版本 {revision}。',
+    cluster: '集群中没有键。 | 集群的全部 {n} 个键，修订版本 {revision}。',
+    folder: '{prefix} 下没有键。 | {prefix} 下的 {n} 个键，修订版本 {revision}。',
+    selected: '所选的键已不存在。 | 所选的 {n} 个键，修订版本 {revision}。',
     partial: '文件只包含当前用户有权读取的键。',
     hint: {
       quorate: '原样保存任意键和值，最适合备份和再次导入。',
@@ -67,8 +64,7 @@ export default {
     toFolder: '这是你选择的目录，也可以输入其他前缀。',
     renames: '导入后的键名将与文件中不同。',
     keepNames: '保留原名称',
-    removesUnexported:
-      '此文件只导出了一部分键，未导出的键也会被移除。',
+    removesUnexported: '此文件只导出了一部分键，未导出的键也会被移除。',
     examples: '导入后的前几个键',
     remove: '移除文件中没有的键',
     removeUnder: '作用于 {prefix} 下的所有键，预览时会列出。',
@@ -82,8 +78,7 @@ export default {
     partial: '此文件只导出了目录中的一部分键。',
     unknown: 'Quorate 无法识别此文件，请选择格式。',
     keys: '文件中没有键。 | 文件中有 {n} 个键。',
-    skipped:
-      '将跳过 {n} 个没有值的条目（如 null）。',
+    skipped: '将跳过 {n} 个没有值的条目（如 null）。',
   },
   options: {
     title: '名称如何转换为键',

@@ -6,7 +6,7 @@ export default {
   hint: '原子地比较并写入，或运行一行 etcdctl 命令',
   notInPast: '事务只能作用于当前的键，请先退出历史修订版本。',
   title: '{name} 上的事务',
-  text: '所有比较都成立时，etcd 执行“则”分支，不然执行“否则”分支。中间不会插入其他操作。',
+  text: '比较全部成立时，etcd 执行“则”分支；有一项不成立，就执行“否则”分支。中间不会插入其他操作。',
   mode: { label: '编辑方式', builder: '表单', text: 'etcdctl 文本' },
   clear: '清空',
   run: '执行',
@@ -59,8 +59,7 @@ export default {
     past: '含写入的事务不能读取较早的修订版本。请单独执行该 get。',
     large:
       '此 get 会让 etcd 加载整个范围，而该范围超过 {keys} 个键或 {mib} MiB。请缩小范围，或去掉写入、排序和修订版本筛选后再执行。',
-    comparison:
-      '比较的写法如 mod("/key") = "5"，两部分都要加双引号。操作之前需要空一行。',
+    comparison: '比较的写法如 mod("/key") = "5"，两部分都要加双引号。操作之前需要空一行。',
     target: '无法比较“{found}”。请使用 value、version、create、mod 或 lease。',
     operator: 'etcd 没有运算符“{found}”。请使用 =、!=、< 或 >。',
     number: '“{found}”不是整数。',
@@ -77,8 +76,7 @@ export default {
     escape: '“{found}”不是有效的转义。反斜杠请写两个。',
     shell: '“{found}”只有 Shell 能解析。请给它加上单引号，或在终端中运行此行。',
     secondCommand: '这里只能执行一条 etcdctl 命令。如需多条，请去掉“etcdctl”。',
-    fourthBlock:
-      '事务只有三段，而此行位于第三段之后。请删除它上方的一个空行。',
+    fourthBlock: '事务只有三段，而此行位于第三段之后。请删除它上方的一个空行。',
     tooMany: '每段最多 {limit} 行。',
   },
   tooLong: '文本超过 {mib} MiB。',

@@ -21,8 +21,7 @@ export default {
     options: '选项',
     types: { all: 'PUT 和 DELETE', put: '仅 PUT', delete: '仅 DELETE' },
     previous: '旧值',
-    previousText:
-      '显示修改和删除之前的内容，相关的筛选和提醒也需要它。每次变更会让 etcd 多读取一次。',
+    previousText: '显示修改和删除之前的内容，相关的筛选和提醒也需要它。每次变更会让 etcd 多读取一次。',
     budget: '内存中保留',
     budgetOf: '{n} 条变更或 {size}',
     revisionLabel: '起始修订版本',
@@ -76,10 +75,9 @@ export default {
     refused: '被拒绝，正在重试',
     retries: 'Quorate 会持续重试，并从中断处恢复。',
     denied: '没有权限',
-    slowHint:
-      '文件写入或提醒跟不上变更的速度。其余变更在 etcd 中等待，除非先被压缩。',
+    slowHint: '文件写入或提醒跟不上变更的速度。其余变更在 etcd 中等待，除非先被压缩。',
     unknown: '未知',
-    unknownHint: 'Quorate 未响应此窗口，无法得知 Watch 是否仍在运行。',
+    unknownHint: '此窗口已断开连接，Watch 可能未在运行。',
     stale: '正在重连：可能缺少较新的变更',
   },
   retry: '重试',
@@ -187,11 +185,10 @@ export default {
     hint: '在发生特定变更时通知你',
     none: '暂无提醒',
     noneText:
-      '当变更符合规则时，提醒可以发出通知、播放声音或运行命令。它随此 Watch 一直保留，重启后也在，并在 Quorate 运行期间生效。',
+      '当变更符合规则时，提醒可以发出通知、播放声音或运行命令。它随此 Watch 保留，在 Quorate 运行期间生效。',
     new: '新建提醒…',
     newTitle: '新建提醒',
-    withoutSearch:
-      '提醒不使用日志的搜索内容。请改为在上方输入键的模式或值。',
+    withoutSearch: '提醒不使用日志的搜索内容。请改为在上方输入键的模式或值。',
     editTitle: '编辑提醒',
     edit: '编辑 {name}',
     remove: '移除 {name}',
@@ -214,8 +211,7 @@ export default {
     counts: {
       fired: '已触发 {n} 次',
       held: '静默期间另有 {n} 次匹配',
-      skipped:
-        '命令因仍在运行而被跳过 {n} 次',
+      skipped: '命令因仍在运行而被跳过 {n} 次',
     },
     titleIn: '{name}（{connection}）',
     gap: '此提醒的 Watch 有缺口，可能漏掉了变更。位置见日志。',
@@ -242,17 +238,14 @@ export default {
       compacted: '只能回溯到最早的修订版本：{seen} 以来更早的变更已被压缩',
     },
     started: '在 {endpoint} 上从修订版本 {revision} 开始监听',
-    restored:
-      'Quorate 已重启：在 {endpoint} 上从修订版本 {revision} 开始监听。更早的变更不在此日志中',
+    restored: 'Quorate 已重启：在 {endpoint} 上从修订版本 {revision} 开始监听。更早的变更不在此日志中',
     resumed: '等待 {after}后，已在 {endpoint} 上从修订版本 {revision} 恢复，没有遗漏',
     resumedAfterGap: '等待 {after}后，已在 {endpoint} 上从修订版本 {revision} 恢复',
     resumedAfterOutage:
       '等待 {after}后，已在 {endpoint} 上从修订版本 {revision} 恢复。所有端点都曾断开，不排除期间集群被还原过',
-    missed:
-      '遗漏了修订版本 {from} 到 {to}：送达前已被压缩，无法得知其中的变更',
+    missed: '遗漏了修订版本 {from} 到 {to}：送达前已被压缩，无法得知其中的变更',
     missedOne: '遗漏了修订版本 {from}：送达前已被压缩，无法得知其中的变更',
-    uncertain:
-      '可能缺少修订版本 {revision} 的删除事件：它在此期间被压缩，而此版本的 etcd 可能丢失这些事件',
+    uncertain: '可能缺少修订版本 {revision} 的删除事件：它在此期间被压缩，而此版本的 etcd 可能丢失这些事件',
     otherHistory:
       '集群从修订版本 {last} 回退到了 {revision}：还原过快照，或响应的是另一个集群。Watch 从那里继续，无法得知期间的变更',
     changeGone:

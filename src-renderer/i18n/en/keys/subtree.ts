@@ -28,7 +28,7 @@ export default {
   leased: '{keys} has a lease | {keys} have leases',
   broken: '{keys} will no longer be valid JSON.',
   leasedText:
-    'Whatever you save in a leased key is deleted when the lease ends. A lease does not follow a value that you rename or move in a list.',
+    'A leased key is deleted when its lease ends. A lease does not follow a value that you rename or move in a list.',
   stillSaving: 'Your earlier save has not finished. “Discard edits” takes it back if it was not sent yet.',
   kept: 'Your edit of {prefix} is not saved',
   keptText: 'It is kept with the unsaved edits, below the tree of keys.',

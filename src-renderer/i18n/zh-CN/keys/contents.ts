@@ -6,14 +6,11 @@ export default {
     kubernetes: '这是 Kubernetes 的存储',
     kubernetesText:
       '读取是安全的。在这里写入对象会绕过 API Server 的检查，可能损坏集群，请优先使用 kubectl。',
-    beforeWrite:
-      '如果这些键由 Kubernetes 管理，此变更会绕过 API Server 的检查，可能损坏集群。',
-    unchecked:
-      'Quorate 无法确认这是否是 Kubernetes 的存储。请在清楚集群内容的前提下继续。',
+    beforeWrite: '如果这些键由 Kubernetes 管理，此变更会绕过 API Server 的检查，可能损坏集群。',
+    unchecked: 'Quorate 无法确认这是否是 Kubernetes 的存储。请在清楚集群内容的前提下继续。',
     beforeRevoke: '它的租约绑定着事件和 API Server 的地址，撤销租约会将其删除。',
     v2: '此集群在旧的 v2 存储中有数据',
-    v2Text:
-      'Quorate 只显示 v3 的键，而此集群没有。请用“ETCDCTL_API=2 etcdctl ls -r”读取 v2 存储。',
+    v2Text: 'Quorate 只显示 v3 的键，而此集群没有。请用“ETCDCTL_API=2 etcdctl ls -r”读取 v2 存储。',
     dismiss: '知道了',
   },
   preview: {
@@ -61,8 +58,7 @@ export default {
     checking: '正在检查能否撤销…',
     skip: '不保留撤销，继续',
     fits: '此操作可以撤销。',
-    tooLarge:
-      '目录超过 {keys} 个键或 {size}，此操作无法撤销。如需留存副本，请先导出。',
+    tooLarge: '目录超过 {keys} 个键或 {size}，此操作无法撤销。如需留存副本，请先导出。',
     unchecked: '未检查目录的大小，此操作无法撤销。',
   },
   duplicate: {
@@ -78,8 +74,7 @@ export default {
     text: '原样写入存储的字节：{size}，取自修订版本 {revision}。',
     key: '目标键',
     exists: '此键已存在，未被覆盖。',
-    existsText:
-      '它的值有 {size}，修改于修订版本 {revision}。如有租约，覆盖后仍会保留。',
+    existsText: '它的值有 {size}，修改于修订版本 {revision}。如有租约，覆盖后仍会保留。',
     gone: '此键在此期间已被删除，本次操作未写入任何内容。',
     submit: '复制',
     overwrite: '覆盖',
@@ -92,8 +87,7 @@ export default {
     form: { etcdctl: 'etcdctl put', json: 'JSON', curl: 'curl' },
     gateway: '本地集群需要使用参数 --enable-grpc-gateway=true 才会响应。',
     token: '请先将 ETCD_TOKEN 设为从 /v3/auth/authenticate 获取的令牌。',
-    certificate:
-      '启用认证后，etcd 的网关会拒绝带通用名称（CN）的客户端证书，此时请使用 etcdctl。',
+    certificate: '启用认证后，etcd 的网关会拒绝带通用名称（CN）的客户端证书，此时请使用 etcdctl。',
   },
   ttl: {
     label: '或指定新的 TTL',

@@ -4,8 +4,7 @@ import type en from '../../en/keys/schemas';
 export default {
   open: 'Protobuf Schema…',
   title: 'Protobuf Schema',
-  description:
-    '为键绑定消息类型，即可按 JSON 查看和编辑其值。不会向集群写入任何内容。',
+  description: '为键绑定消息类型，即可按 JSON 查看和编辑其值。不会向集群写入任何内容。',
   bindings: '此连接的绑定',
   none: '此连接暂无绑定。',
   order: '一个键匹配多个绑定时，以第一个为准。',

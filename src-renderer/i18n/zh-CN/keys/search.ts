@@ -56,8 +56,7 @@ export default {
   },
   atRevision: '读取于修订版本 {revision}。',
   since: 'etcd 不存储时间：这些是修订版本 {revision} 之后的变更，Quorate 在 {at} 见到该修订版本。',
-  undecoded:
-    '有 {n} 个值过于复杂，无法解码，已按存储的原样搜索。',
+  undecoded: '有 {n} 个值过于复杂，无法解码，已按存储的原样搜索。',
   partial: '只搜索你有权读取的键。',
   doubt: {
     'not-live': '键列表当时未实时更新，可能缺少较新的键。',

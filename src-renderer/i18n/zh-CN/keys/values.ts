@@ -33,14 +33,12 @@ export default {
   fact: {
     object: '{kind} {name}（{apiVersion}）。',
     namespaced: '命名空间 {namespace} 中的 {kind} {name}（{apiVersion}）。',
-    encrypted:
-      'Kubernetes API Server 已用 {provider} 和密钥“{keyName}”加密此值。请用 kubectl 读取。',
+    encrypted: 'Kubernetes API Server 已用 {provider} 和密钥“{keyName}”加密此值。请用 kubectl 读取。',
     message: '消息类型为 {type}。',
   },
   stopped: {
     malformed: '这些字节无法按 {format} 读取。',
-    'too-large':
-      '按 {format} 解码后会超过 {cap}，因此未解码。请保存到文件。',
+    'too-large': '按 {format} 解码后会超过 {cap}，因此未解码。请保存到文件。',
     unasked: '按 {format} 解码后会超过 {cap}，显示可能需要几秒。',
   },
   showAnyway: '仍然显示',
@@ -48,10 +46,8 @@ export default {
   obstacle: {
     unknown: '正在检查能否编辑…',
     'one-way': '只读：Quorate 无法写入“{format}”。你可以编辑原始字节。',
-    inexact:
-      '只读：保存为 {format} 会改动你未编辑的字节。你可以编辑原始字节。',
-    recompressed:
-      '保存时会用 {format} 的默认设置重新压缩，文件名等头部字段不会保留。',
+    inexact: '只读：保存为 {format} 会改动你未编辑的字节。你可以编辑原始字节。',
+    recompressed: '保存时会用 {format} 的默认设置重新压缩，文件名等头部字段不会保留。',
   },
   misfit: '未保存：内容无法写为 {format}。',
   misfitAt: '未保存：第 {line} 行第 {column} 列无法写为 {format}。',
@@ -61,8 +57,7 @@ export default {
     text: '多数程序只保留最后一个，有些会拒绝此值。',
     problem: '名称“{name}”出现了两次：第 {line} 行第 {column} 列。',
   },
-  byteOrderMark:
-    '值以字节顺序标记（EF BB BF）开头，许多 JSON 解析器不接受它。保存时会保留该标记。',
+  byteOrderMark: '值以字节顺序标记（EF BB BF）开头，许多 JSON 解析器不接受它。保存时会保留该标记。',
   keepsLayout: '保存时会沿用存储的排版。要按显示的样子存储，请点击“格式化”。',
   converted: '保存时会原样存储这些字节，之后即可编辑此文本。',
   variant: {
@@ -78,8 +73,7 @@ export default {
   dropped: { title: '已采用对方的值，并放弃你的修改', undo: '撤销' },
   noField: '未保存：第 {line} 行设置了 {field}，但此类型没有该字段。',
   wrongField: '未保存：第 {line} 行中 {field} 的值有误。应为：{expected}。',
-  needsSchema:
-    '要查看字段名并编辑此值，请在所在目录的菜单中选择“Protobuf Schema…”进行绑定。',
+  needsSchema: '要查看字段名并编辑此值，请在所在目录的菜单中选择“Protobuf Schema…”进行绑定。',
   unknownFields: 'Schema 缺少部分字段，这些字段会以 Base64 原样保留。',
   possibly: '尝试按 {format} 解析',
   masked: '敏感信息只在屏幕上隐藏，复制时不会隐藏。显示之后才能编辑此值。',
