@@ -8,8 +8,8 @@ const files = import.meta.glob<string>(
     '../**/*.ts',
     '../../src-shared/**/*.ts',
     '!../**/*.test.ts',
-    '!./en/*.ts',
-    '!../../src-shared/story/en*.ts',
+    '!./{en,zh-CN}/**',
+    '!../../src-shared/story/{en,zh-CN}*.ts',
   ],
   { query: '?raw', import: 'default', eager: true },
 );

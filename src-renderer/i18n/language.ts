@@ -22,7 +22,13 @@ export const folders: Readonly<Record<Language, () => Promise<LanguageFolder>>> 
   'zh-CN': () => import('./zh-CN/index'),
 };
 
-export const english: Spoken = { ...en, language: 'en' };
+export const english: Spoken = {
+  texts: en.texts,
+  locale: en.locale,
+  units: en.units,
+  comma: en.comma,
+  language: 'en',
+};
 
 /** Holds the language. The window replaces it with a ref: the command says these texts too, and must not load Vue. */
 let holder = { value: english };
