@@ -16,6 +16,9 @@ interface Supervised {
 /** How often it checks that the data of stopped nodes is still there. Milliseconds. */
 const FOLDERS_EVERY_MS = 2000;
 
+/** Once all nodes have served for this long, it looks less often, but still well within the default election timeout. Milliseconds. */
+const [QUIET_AFTER_MS, QUIET_EVERY_MS] = [10_000, 600];
+
 /**
  * Polls the processes of all living nodes, as often as the system's table allows. This finds what the system does
  * not report: somebody else paused or resumed a process, an adopted process ended, the time to start is over. Runs
@@ -28,6 +31,7 @@ export class Supervisor implements Disposable {
   readonly #end = new AbortController();
   readonly #loop: Promise<void>;
   #foldersAt = 0;
+  #troubledAt = performance.now();
 
   constructor(table: ProcessTable, clusters: () => Iterable<Supervised>, log: Log) {
     this.#table = table;
@@ -44,7 +48,8 @@ export class Supervisor implements Disposable {
   async #run(): Promise<void> {
     const { signal } = this.#end;
     for (;;) {
-      await pause(this.#table.intervalMs, signal);
+      const isQuiet = performance.now() - this.#troubledAt > QUIET_AFTER_MS;
+      await pause(Math.max(this.#table.intervalMs, isQuiet ? QUIET_EVERY_MS : 0), signal);
       if (signal.aborted) return;
       try {
         await this.#look();
@@ -67,6 +72,7 @@ export class Supervisor implements Disposable {
       for (const { node, process } of living) node.seen(process, found.get(process.pid));
     }
     for (const cluster of clusters) cluster.watch.observe();
+    if (living.some(({ node }) => !node.serves)) this.#troubledAt = performance.now();
     if (performance.now() - this.#foldersAt < FOLDERS_EVERY_MS) return;
     this.#foldersAt = performance.now();
     for (const cluster of clusters) cluster.lookAtFolders?.();
