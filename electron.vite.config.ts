@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import { defineConfig } from 'electron-vite';
 import { buildHelpers } from './build-helpers';
+import { checkTranslations } from './scripts/translations/plugin';
 import { vueWithVisibleText } from './visible-templates';
 
 const shared = { '@shared': resolve('src-shared') };
@@ -37,7 +38,7 @@ export default defineConfig({
       // Vite sets this for pages only. Without it, libraries keep their checks for development.
       'process.env.NODE_ENV': '"production"',
     },
-    plugins: [{ name: 'helpers', writeBundle: buildHelpers }],
+    plugins: [checkTranslations(), { name: 'helpers', writeBundle: buildHelpers }],
     build: {
       target: 'node20',
       externalizeDeps: false,
@@ -50,7 +51,6 @@ export default defineConfig({
           background: resolve('src-main/background/main.ts'),
         },
         external: ['electron', '@lydell/node-pty', ...SPEED_UPS, GRPC_SERVER_PART],
-        transform: { inject: { FormData: [resolve('src-main/rpc/light-form-data.ts'), 'LightFormData'] } },
         output: {
           format: 'cjs',
           entryFileNames: '[name].js',
