@@ -5,7 +5,7 @@ import { markdownOf } from '../../src-renderer/areas/doctor/words/markdown';
 import { targetOption } from '../../src-renderer/areas/doctor/words/remedies';
 import { entryOf, reportWords } from '../../src-renderer/areas/doctor/words/report';
 import { failureText } from '../../src-renderer/i18n/failure-text';
-import { formatList } from '../../src-renderer/i18n/list';
+import { formatList, inTurn } from '../../src-renderer/i18n/list';
 import { t } from '../../src-renderer/i18n/text';
 import { failureOf } from '../../src-renderer/rpc/failure';
 import type { ConnectionOptions } from '../clusters/connection-options';
@@ -78,7 +78,7 @@ function textOf(report: HealthReport, name: string, target: string, listsAll: bo
   const rest = [
     block(
       t('doctor.summary.ok', {}, passed.length),
-      passed.map(({ title, evidence }) => line(title, evidence.join(' '))),
+      passed.map(({ title, evidence }) => line(title, inTurn(evidence))),
     ),
     block(
       leftOut,

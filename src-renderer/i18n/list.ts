@@ -10,3 +10,8 @@ export function formatList(parts: readonly string[]): string {
 export function inTurn(sentences: readonly string[]): string {
   return sentences.reduce((first, second) => (first === '' ? second : t('ui.inTurn', { first, second })), '');
 }
+
+/** A sentence that follows one in another element, with the space that the language puts between them. */
+export function following(sentence: string): string {
+  return t('ui.inTurn', { first: '', second: sentence });
+}

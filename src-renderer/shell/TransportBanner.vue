@@ -2,6 +2,7 @@
 import { RotateCw, Unplug } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import { failureText } from '../i18n/failure-text';
+import { following } from '../i18n/list';
 import { t } from '../i18n/text';
 import { engineInfo, isTransportSlow, transportState, transportTrouble, retryTransport } from '../rpc/engine';
 import UiButton from '../ui/buttons/UiButton.vue';
@@ -51,7 +52,8 @@ function reload(): void {
       <RotateCw v-if="isPassing" class="size-3.5 shrink-0 animate-spin text-warn" aria-hidden="true" />
       <Unplug v-else class="size-3.5 shrink-0 text-danger" aria-hidden="true" />
       <span
-        ><strong class="font-medium">{{ words.what }}</strong> {{ words.next }}</span
+        ><strong class="font-medium">{{ words.what }}</strong
+        >{{ following(words.next) }}</span
       >
       <UiButton v-if="words.kind === 'old'" size="sm" class="ml-auto" @click="reload">
         {{ t('shell.broken.reload') }}

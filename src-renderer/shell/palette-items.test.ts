@@ -46,12 +46,16 @@ it('the last five choices are remembered, each once', () => {
 it.each([
   ['backup', ['backups.backUp']],
   ['version', ['local.etcd']],
+  ['语言', ['area.settings']],
+  ['中文', ['area.settings']],
   ['network partition', ['local.split', 'node.n1.cutOff']],
 ])('“%s” finds commands whose titles have other words', (typed, found) => {
-  const commands = ['backups.backUp', 'local.etcd', 'local.split', 'node.n1.cutOff'].map((id) => ({
-    ...command(id),
-    title: '',
-  }));
+  const commands = ['backups.backUp', 'local.etcd', 'local.split', 'node.n1.cutOff', 'area.settings'].map(
+    (id) => ({
+      ...command(id),
+      title: '',
+    }),
+  );
   const items = paletteItems(commands, { area: 'keys', recent: [] });
   expect(matchItems(items, typed).map(({ id }) => id)).toEqual(found);
 });

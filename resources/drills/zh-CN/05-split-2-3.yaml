@@ -1,4 +1,4 @@
-title: 分区为 2 和 3
+title: 网络分区（2+3）
 about: 网络发生分区，Leader 位于少数一侧。只有多数派能继续工作。
 steps:
   - title: 健康的集群

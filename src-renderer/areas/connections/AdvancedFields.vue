@@ -2,6 +2,7 @@
 import { ROUND_TRIP_MS } from '@shared/contract/connections';
 import { PRESET_START } from '@shared/contract/kubernetes-presets';
 import { computed, ref, watchEffect } from 'vue';
+import { spoken } from '../../i18n/language';
 import { t } from '../../i18n/text';
 import UiField from '../../ui/form/UiField.vue';
 import UiNumberInput from '../../ui/form/UiNumberInput.vue';
@@ -70,7 +71,7 @@ const namespaceHint = computed(() =>
           :min="ROUND_TRIP_MS.min"
           :max="ROUND_TRIP_MS.max"
           :step="500"
-          suffix="ms"
+          :suffix="spoken().units.ms"
           :model-value="form.roundTripMs"
           @update:model-value="(roundTripMs) => emit('change', { roundTripMs })"
         />

@@ -4,6 +4,7 @@ import type { Site } from '@shared/contract/patterns';
 import { CLIENT_TTL } from '@shared/contract/playground';
 import { computed, ref, watch } from 'vue';
 import { useConnection } from '../../connection/current';
+import { inTurn } from '../../i18n/list';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import UiSegmented from '../../ui/form/UiSegmented.vue';
@@ -23,6 +24,13 @@ const language = ref<(typeof LANGUAGES)[number]>('go');
 const code = ref('');
 const mayBeSecured = computed(
   () => connection.cluster?.security !== 'none' || connection.cluster.user !== null,
+);
+const about = computed(() =>
+  inTurn([
+    t('patterns.program.text'),
+    ...(site.pattern === 'discovery' ? [t('patterns.program.servesNothing')] : []),
+    ...(mayBeSecured.value ? [t('patterns.program.secured')] : []),
+  ]),
 );
 
 watch([open, language], async ([, wanted]) => {
@@ -44,9 +52,7 @@ watch([open, language], async ([, wanted]) => {
     <div class="flex flex-wrap items-center gap-3 pb-3">
       <UiSegmented v-model="language" :options="options" :label="t('patterns.program.language')" />
       <p class="text-ink-muted">
-        {{ t('patterns.program.text') }}
-        {{ site.pattern === 'discovery' ? t('patterns.program.servesNothing') : '' }}
-        {{ mayBeSecured ? t('patterns.program.secured') : '' }}
+        {{ about }}
       </p>
     </div>
     <div class="h-[55vh]">

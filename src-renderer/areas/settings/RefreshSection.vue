@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
+import { spoken } from '../../i18n/language';
 import { t } from '../../i18n/text';
 import type { TypedNumber } from '../../ui/form/typed-number';
 import UiField from '../../ui/form/UiField.vue';
@@ -46,7 +47,7 @@ function save(): void {
         :min="MIN_REFRESH_MS"
         :max="MAX_REFRESH_MS"
         :step="250"
-        suffix="ms"
+        :suffix="spoken().units.ms"
         :invalid="invalid"
         :described-by="describedBy"
         @change="save"

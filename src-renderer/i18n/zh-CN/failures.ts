@@ -207,7 +207,7 @@ export default {
   ANSWER_TOO_LARGE: {
     what: '{endpoint} 的响应超过 {limitMib} MiB（{action}），已被丢弃。',
     next: '请缩小请求范围，例如使用更长的前缀。',
-    nextWatch: '某个修订版本过大。请从它之后开始 Watch、关闭旧值，或缩小键的范围。',
+    nextWatch: '某个修订版本过大。请从它之后开始监听、关闭旧值，或缩小键的范围。',
   },
   ...access,
   KEY_EMPTY: {

@@ -119,7 +119,7 @@ export default {
     menu: '此成员的操作',
   },
 
-  card: { lag: '落后', index: '索引', size: '大小', latency: '延迟' },
+  card: { lag: '同步状态', index: '索引', size: '大小', latency: '延迟' },
 
   role: {
     leader: 'Leader',
@@ -140,7 +140,7 @@ export default {
   },
 
   roleHint: {
-    leader: '复制每次写入，并发送心跳。',
+    leader: '将每次写入同步给 Follower，并发送心跳。',
     leaderAlone: '独自担任 Leader：集群中没有其他成员需要复制。',
     follower: '跟随 Leader，并在选举中投票。',
     candidate: '找不到 Leader，正在等待选举或参与竞选。',
@@ -186,7 +186,7 @@ export default {
     behind: 'Raft 索引',
     behindBy: '{index}（落后 Leader {n}）',
     folder: '文件夹',
-    answered: '最近状态',
+    answered: '状态更新于',
   },
 
   copy: { endpoint: '复制端点', memberId: '复制成员 ID', folder: '复制文件夹路径' },
@@ -225,7 +225,7 @@ export default {
     stalled: '停滞',
     stalledHint: '它有响应，但已有数秒未收到 Leader 的消息。',
     silent: '无响应',
-    asOf: '{word}，最近状态 {at}',
+    asOf: '{word}，状态更新于 {at}',
   },
 
   column: {

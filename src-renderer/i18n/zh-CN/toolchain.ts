@@ -36,7 +36,7 @@ export default {
     offered: '推荐：',
   },
   mirror: {
-    label: '下载镜像',
+    label: '下载镜像源',
     hint: '适用于无法访问 GitHub 的网络。镜像需为每个版本提供一个文件夹（如 v3.6.18），内含压缩包和 SHA256SUMS。',
     placeholder: 'https://mirror.example.com/etcd',
     invalid:

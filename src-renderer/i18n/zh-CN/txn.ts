@@ -41,8 +41,8 @@ export default {
   target: {
     value: '值',
     version: '版本',
-    create: '创建修订版本',
-    mod: '修改修订版本',
+    create: '创建时修订版本',
+    mod: '最近修订版本',
     lease: '租约',
   },
   absentIsZero: '键不存在时为 0',

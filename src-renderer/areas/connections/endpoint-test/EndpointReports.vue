@@ -3,6 +3,7 @@ import { CircleCheck, CircleX, Crown, LoaderCircle } from '@lucide/vue';
 import type { EndpointReport } from '@shared/contract/connections';
 import { computed, onMounted, useTemplateRef, watch } from 'vue';
 import { errorText } from '../../../i18n/failure-text';
+import { following } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -108,7 +109,7 @@ const rows = computed(() =>
           </p>
           <p v-if="failure" class="break-words">
             <span class="text-danger">{{ failure.what }}</span>
-            <span class="text-ink-muted">{{ ' ' }}{{ failure.next }}</span>
+            <span class="text-ink-muted">{{ following(failure.next) }}</span>
           </p>
         </div>
       </li>

@@ -3,6 +3,7 @@ import { CircleCheck, CircleX, FileBadge } from '@lucide/vue';
 import type { ConnectionTest } from '@shared/contract/connections';
 import { computed, ref, watch } from 'vue';
 import { failureText } from '../../../i18n/failure-text';
+import { following } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import { formatMs } from '../../../words/format';
@@ -54,7 +55,7 @@ const tones = { fine: 'text-ink-muted', soon: 'text-warn', expired: 'text-danger
           </p>
           <p v-if="hop.failure" class="wrap-anywhere select-text">
             <span class="text-danger">{{ failureText(hop.failure).what }}</span>
-            <span v-if="!hostKey" class="text-ink-muted">{{ ' ' }}{{ failureText(hop.failure).next }}</span>
+            <span v-if="!hostKey" class="text-ink-muted">{{ following(failureText(hop.failure).next) }}</span>
           </p>
         </div>
         <UiButton v-if="hop.failure && hostKey" size="sm" @click="isAsking = true">

@@ -1,6 +1,6 @@
 import type { HealthReport } from '@shared/contract/doctor';
 import { inMarkdown } from '@shared/markdown';
-import { formatList } from '../../../i18n/list';
+import { formatList, inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import { type Entry, reportWords } from './report';
 
@@ -20,7 +20,7 @@ export function markdownOf(report: HealthReport, name: string, target: string): 
     ...troubles.flatMap(troubleBlocks),
     ...list(
       t('doctor.summary.ok', {}, passed.length),
-      passed.map(({ title, evidence }) => `- **${title}**: ${inMarkdown(evidence.join(' '))}`),
+      passed.map(({ title, evidence }) => `- **${title}**: ${inMarkdown(inTurn(evidence))}`),
     ),
     ...list(
       t('doctor.skipped', {}, report.skipped.length),

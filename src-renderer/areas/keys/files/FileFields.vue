@@ -4,6 +4,7 @@ import { configFormats, importFormats } from '@shared/contract/key-formats';
 import { isSnapshotName } from '@shared/etcd/snapshot-name';
 import { computed, watch } from 'vue';
 import { askForSnapshot } from '../../../connection/snapshots';
+import { inTurn } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiField from '../../../ui/form/UiField.vue';
@@ -31,7 +32,7 @@ const status = computed(() => {
   const { keys, skipped } = chosen.value.summary;
   const holds = t('transfer.file.keys', { n: formatNumber(keys) }, keys);
   return skipped > 0
-    ? `${holds} ${t('transfer.file.skipped', { n: formatNumber(skipped) }, skipped)}`
+    ? inTurn([holds, t('transfer.file.skipped', { n: formatNumber(skipped) }, skipped)])
     : holds;
 });
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { spoken } from '../../../i18n/language';
 import { t } from '../../../i18n/text';
 import UiField from '../../../ui/form/UiField.vue';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
@@ -25,7 +26,6 @@ const units = [
   { value: 'MiB', label: 'MiB' },
   { value: 'GiB', label: 'GiB' },
 ];
-const ms = 'ms';
 const electionHint = computed(() => {
   if (errors.electionMs !== undefined || typeof draft.heartbeatMs !== 'number') return undefined;
   return t('local.create.electionHint', { min: minimumElectionMs(draft.heartbeatMs) });
@@ -44,7 +44,7 @@ function chooseMode(mode: string): void {
     <UiField v-slot="field" :label="t('local.create.heartbeat')" :error="errors.heartbeatMs">
       <UiNumberInput
         v-bind="field"
-        :suffix="ms"
+        :suffix="spoken().units.ms"
         :min="1"
         :max="10000"
         :step="10"
@@ -60,7 +60,7 @@ function chooseMode(mode: string): void {
     >
       <UiNumberInput
         v-bind="field"
-        :suffix="ms"
+        :suffix="spoken().units.ms"
         :min="5"
         :max="50000"
         :step="100"

@@ -3,6 +3,7 @@ import type { LinkTrouble } from '@shared/contract/links';
 import type { Cluster } from '@shared/contract/local';
 import { troubleOf, worstTrouble } from '@shared/contract/links';
 import { computed, ref, shallowRef } from 'vue';
+import { spoken } from '../../../i18n/language';
 import { t } from '../../../i18n/text';
 import { isBetween, isWhole, numberIn, type TypedNumber } from '../../../ui/form/typed-number';
 import UiNumberInput from '../../../ui/form/UiNumberInput.vue';
@@ -121,10 +122,16 @@ async function press(from: string, to: string): Promise<void> {
       </div>
       <div v-if="how === 'slow'" class="grid grid-cols-3 gap-3">
         <UiField v-slot="field" :label="t('local.faults.delay')" :error="errors.delay">
-          <UiNumberInput v-bind="field" v-model="delayMs" :min="0" :max="60000" suffix="ms" />
+          <UiNumberInput v-bind="field" v-model="delayMs" :min="0" :max="60000" :suffix="spoken().units.ms" />
         </UiField>
         <UiField v-slot="field" :label="t('local.faults.jitterMs')" :error="errors.jitter">
-          <UiNumberInput v-bind="field" v-model="jitterMs" :min="0" :max="60000" suffix="ms" />
+          <UiNumberInput
+            v-bind="field"
+            v-model="jitterMs"
+            :min="0"
+            :max="60000"
+            :suffix="spoken().units.ms"
+          />
         </UiField>
         <UiField v-slot="field" :label="t('local.faults.rateOf')" :error="errors.rate">
           <UiNumberInput
@@ -139,10 +146,16 @@ async function press(from: string, to: string): Promise<void> {
       </div>
       <div v-else-if="how === 'flap'" class="grid grid-cols-3 gap-3">
         <UiField v-slot="field" :label="t('local.faults.upFor')" :error="phaseError(upMs)">
-          <UiNumberInput v-bind="field" v-model="upMs" :min="100" :max="60000" suffix="ms" />
+          <UiNumberInput v-bind="field" v-model="upMs" :min="100" :max="60000" :suffix="spoken().units.ms" />
         </UiField>
         <UiField v-slot="field" :label="t('local.faults.downFor')" :error="phaseError(downMs)">
-          <UiNumberInput v-bind="field" v-model="downMs" :min="100" :max="60000" suffix="ms" />
+          <UiNumberInput
+            v-bind="field"
+            v-model="downMs"
+            :min="100"
+            :max="60000"
+            :suffix="spoken().units.ms"
+          />
         </UiField>
       </div>
       <p v-else-if="how === 'drop'" class="text-sm text-ink-muted">{{ t('local.faults.dropText') }}</p>

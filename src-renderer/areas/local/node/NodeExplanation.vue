@@ -2,6 +2,7 @@
 import { PlugZap, ScrollText } from '@lucide/vue';
 import { computed } from 'vue';
 import { failureText } from '../../../i18n/failure-text';
+import { following } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import UiBanner from '../../../ui/UiBanner.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -89,14 +90,12 @@ const busy = (action: string) =>
   </div>
 
   <p v-if="!isExplained">
-    {{ t(explanation.what.key, explanation.what.named) }}
-    <template v-if="explanation.next"
-      >{{ ' ' }}{{ t(explanation.next.key, explanation.next.named) }}</template
-    >
-    <span v-if="view.node.state.kind === 'up' && !cut" class="text-ink-muted">
-      {{ ' ' }}{{ t(`members.roleHint.${roleHint}`) }}
-    </span>
-    <template v-if="votesSoon">{{ ' ' }}{{ votesSoon }}</template>
+    <span>{{ t(explanation.what.key, explanation.what.named) }}</span>
+    <span v-if="explanation.next">{{ following(t(explanation.next.key, explanation.next.named)) }}</span>
+    <span v-if="view.node.state.kind === 'up' && !cut" class="text-ink-muted">{{
+      following(t(`members.roleHint.${roleHint}`))
+    }}</span>
+    <span v-if="votesSoon">{{ following(votesSoon) }}</span>
   </p>
   <UiBanner
     v-if="cut"

@@ -4,6 +4,7 @@ import { isOfType, type Property, typeOf } from '@shared/patterns/config';
 import { escapedOf } from '@shared/escaped-text';
 import { SIGNS } from '@shared/values/signs';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
+import { following } from '../../../i18n/list';
 import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import UiButton from '../../../ui/buttons/UiButton.vue';
@@ -154,8 +155,7 @@ const typeText = computed(() => t(`patterns.config.type.${type.value}`));
           t(editor.isOfOtherHistory(draft) ? 'patterns.config.otherCluster' : 'patterns.config.theirs', {
             value: editor.briefly(editor.saved(name), 60, draft.read),
           })
-        }}
-        {{ leaseChange ? t(`patterns.config.${leaseChange}`) : '' }}
+        }}{{ leaseChange ? following(t(`patterns.config.${leaseChange}`)) : '' }}
         <UiButton size="sm" @click="keepMine">{{ t('patterns.config.keepMine') }}</UiButton>
       </p>
       <p v-else-if="draft && text.search(SIGNS) >= 0" class="text-warn">

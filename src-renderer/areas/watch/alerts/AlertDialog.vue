@@ -9,6 +9,7 @@ import {
 } from '@shared/contract/watch-rules';
 import { computed, useId } from 'vue';
 import { failureSentence } from '../../../i18n/failure-text';
+import { spoken } from '../../../i18n/language';
 import { t } from '../../../i18n/text';
 import { useAttempt } from '../../../actions/attempt';
 import { engine, engineInfo } from '../../../rpc/engine';
@@ -131,7 +132,7 @@ async function save(): Promise<void> {
             v-model="form.quietSeconds"
             :min="1"
             :max="MAX_QUIET_SECONDS"
-            suffix="s"
+            :suffix="spoken().units.s"
           />
         </UiField>
       </div>

@@ -36,8 +36,8 @@ export default {
   bounds: {
     minSize: '最小字节数',
     maxSize: '最大字节数',
-    minRevision: '最小修改修订版本',
-    maxRevision: '最大修改修订版本',
+    minRevision: '最近修订版本下限',
+    maxRevision: '最近修订版本上限',
     minutes: '变更于最近',
   },
   minutes: '分钟',
@@ -63,7 +63,7 @@ export default {
     'other-history': '此后集群已被还原或替换，请重新搜索。',
   },
   hits: '搜索结果',
-  columns: { key: '键', value: '值', size: '大小', revision: '修改修订版本', lease: '租约' },
+  columns: { key: '键', value: '值', size: '大小', revision: '最近修订版本', lease: '租约' },
   masked: '此值含敏感信息，匹配内容已隐藏',
   reveal: '在树中定位',
   save: {

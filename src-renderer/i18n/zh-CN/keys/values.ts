@@ -58,7 +58,7 @@ export default {
     problem: '名称“{name}”出现了两次：第 {line} 行第 {column} 列。',
   },
   byteOrderMark: '值以字节顺序标记（EF BB BF）开头，许多 JSON 解析器不接受它。保存时会保留该标记。',
-  keepsLayout: '保存时会沿用存储的排版。要按显示的样子存储，请点击“格式化”。',
+  keepsLayout: '保存时会保留原有格式。要按显示的样子存储，请点击“格式化”。',
   converted: '保存时会原样存储这些字节，之后即可编辑此文本。',
   variant: {
     title: '使用哪种 Base64？',
