@@ -222,6 +222,18 @@ it('without metrics, each check that needs them is unknown', () => {
   expect(new Set(Object.values(found))).toEqual(new Set(['unknown']));
 });
 
+it('beside a dead member the others are judged, and it is never called good', () => {
+  const facts = factsOf({});
+  assert(facts.metrics && 'value' in facts.metrics);
+  const members = facts.members.map((member) =>
+    member.id === IDS.at(-1) ? { ...member, isUp: false, status: null, earlier: null, answers: null } : member,
+  );
+  const trouble = { more: { members, metrics: { value: facts.metrics.value.slice(0, -1) } } };
+  expect(troublesOf(trouble)).toEqual({ reachable: 'warning' });
+  expect(evidenceOf('quota', trouble).map(({ level }) => level)).toEqual(['ok', 'ok', 'unknown']);
+  expect(skipOf('log-sync', trouble)).toBe('fewSamples');
+});
+
 it('members that list each other differently are critical', () => {
   const facts = factsOf({});
   const members = facts.members.map((member, at) =>

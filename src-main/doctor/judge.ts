@@ -7,7 +7,7 @@ import {
   levels,
   worstOf,
 } from '@shared/contract/doctor';
-import { type Check, seen } from './checks/check';
+import { type Check, isAbsence, seen } from './checks/check';
 import * as data from './checks/data';
 import * as members from './checks/members';
 import * as raft from './checks/raft';
@@ -71,11 +71,14 @@ export function judge(facts: Facts): HealthReport {
   };
 }
 
-function findingOf(check: CheckId, found: readonly Evidence[], { cluster }: Facts): Finding {
-  const level = found.length === 0 ? 'unknown' : worstOf(found);
-  if (level === 'unknown' && cluster.health.up === 0)
+/** The level is that of the members that answer. Those that do not are named last. */
+function findingOf(check: CheckId, found: readonly Evidence[], facts: Facts): Finding {
+  const absent = found.filter((each) => isAbsence(facts, each));
+  const judged = found.filter((each) => !absent.includes(each));
+  const level = judged.length === 0 ? 'unknown' : worstOf(judged);
+  if (level === 'unknown' && facts.cluster.health.up === 0)
     return { check, level, evidence: [seen('unknown', 'noMember')] };
-  const evidence = found.length === 0 ? [seen('unknown', 'untold')] : found.toSorted(worstFirst);
+  const evidence = found.length === 0 ? [seen('unknown', 'untold')] : [...judged.toSorted(worstFirst), ...absent];
   return { check, level, evidence };
 }
 

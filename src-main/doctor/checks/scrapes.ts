@@ -1,7 +1,7 @@
 import type { Evidence, SkipReason } from '@shared/contract/doctor';
 import type { Scrape } from '../../etcd/metrics/scrape';
 import type { Facts } from '../facts/facts';
-import { answered, seen, started, untold, type Verdict } from './check';
+import { answered, isAbsence, seen, started, untold, type Verdict } from './check';
 
 /** The time over which etcd's alerts take their percentiles. Milliseconds. */
 const RECENT_MS = 5 * 60_000;
@@ -16,7 +16,7 @@ export interface Scrapes {
   readonly earlier: readonly Scrape[];
 }
 
-/** Judges each member's metrics. One without them is unknown. The check is skipped when it is for every member. */
+/** Judges each member's metrics. One without them is unknown. The check is skipped when it is for every member that is up. */
 export function eachScrape(facts: Facts, judge: (scrapes: Scrapes) => Verdict): Verdict {
   if (!facts.metrics || 'failure' in facts.metrics) return answered(facts.metrics, () => []);
   const all = facts.metrics.value;
@@ -34,5 +34,5 @@ export function eachScrape(facts: Facts, judge: (scrapes: Scrapes) => Verdict): 
   });
   const evidence = verdicts.flatMap((each): readonly Evidence[] => (typeof each === 'string' ? [] : each));
   const skipped = verdicts.find((each): each is SkipReason => typeof each === 'string');
-  return evidence.length > 0 ? evidence : (skipped ?? []);
+  return evidence.every((each) => isAbsence(facts, each)) ? (skipped ?? evidence) : evidence;
 }

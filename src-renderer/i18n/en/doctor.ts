@@ -197,7 +197,7 @@ export default {
     reachable: 'Start the members that are down, and check the network to the rest.',
     leader: 'Bring back a majority of the voters, and the links between them.',
     agreement: 'Keep only one cluster’s endpoints. If one member’s list differs, remove it and add it again.',
-    tolerance: 'Bring back the members that are down, or add members until there are three or five.',
+    tolerance: 'Bring back the members that are down. With fewer than three voters, add members.',
     'even-count': 'Add or remove a member to get an odd number of voters.',
     learners: 'Promote a learner once it has caught up, or remove it.',
     unstarted: 'Start the member, or remove it. A voter that never started still counts towards the quorum.',

@@ -30,7 +30,7 @@ export default {
     unknown: '{n} 项无法检查',
     ok: '{n} 项通过',
   },
-  skipped: '已跳过 {n} 项',
+  skipped: '{n} 项跳过',
   skip: {
     onRequest: '每个成员都要读取整个数据库，因此仅按需运行。',
     noScan: '需要先扫描：请在“存储”中运行“空间占用”。',
@@ -46,7 +46,7 @@ export default {
   },
 
   check: {
-    reachable: '成员响应',
+    reachable: '成员响应情况',
     leader: 'Leader',
     agreement: '集群 ID 和成员列表',
     tolerance: '容错能力',
@@ -183,10 +183,10 @@ export default {
   },
 
   remedy: {
-    reachable: '请启动离线的成员，并检查到其余成员的网络。',
+    reachable: '请启动离线的成员，并检查与其余成员之间的网络。',
     leader: '请恢复多数投票成员及它们之间的链路。',
     agreement: '请只保留同一集群的端点。如果某个成员的成员列表不同，请将它移除后重新添加。',
-    tolerance: '请恢复离线的成员，或将成员增加到三个或五个。',
+    tolerance: '请恢复离线的成员。若投票成员少于三个，请添加成员。',
     'even-count': '请添加或移除一个成员，使投票成员数为奇数。',
     learners: '请在 Learner 追上进度后提升它，或将它移除。',
     unstarted: '请启动或移除该成员。从未启动的投票成员同样计入多数派的基数。',

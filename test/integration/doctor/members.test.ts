@@ -26,11 +26,12 @@ it('a report is silent on a sound cluster and changes nothing, and then finds a 
 
   await cluster.node('n3').kill();
   await cluster.healthy();
-  expect(await doctor.troubles()).toMatchObject({
+  const found = await doctor.troubles();
+  expect(Object.values(found)).not.toContain('unknown');
+  expect(found).toMatchObject({
     reachable: 'warning',
     tolerance: 'warning',
     peers: 'warning',
-    quota: 'unknown',
   });
 });
 
@@ -41,7 +42,7 @@ it('a report finds a hung member, a lost quorum and a dead cluster', long, async
   const doctor = await openDoctor({ endpoints: cluster.endpoints });
   expect(await doctor.troubles()).toMatchObject({ reachable: 'warning', tolerance: 'warning' });
   const quota = (await doctor.report()).findings.find(({ check }) => check === 'quota');
-  expect(quota?.evidence.map(({ level }) => level)).toEqual(['unknown', 'ok', 'ok']);
+  expect(quota?.evidence.map(({ level }) => level)).toEqual(['ok', 'ok', 'unknown']);
 
   await cluster.node('n2').kill();
   await until('n1 knows no leader', async () =>
