@@ -42,9 +42,9 @@ it('a renamed tab keeps its place, or joins the tab of its new name', () => {
   expect(row(tabs)).toBe('[x] b');
 });
 
-it('the kept tabs come back with their exact bytes', () => {
+it('the kept tabs come back with their exact bytes, and the last is shown', () => {
   kept('a\\', 'b\n').show(key('c'));
-  expect(row(new Tabs('tabs'))).toBe('a\\\\ b\\x0a');
+  expect(row(new Tabs('tabs'))).toBe('a\\\\ [b\\x0a]');
 });
 
 it.each(['{', '[1]', '[{"kind":"key","path":"\\\\q"}]'])('%s in the storage gives no tabs', (text) => {

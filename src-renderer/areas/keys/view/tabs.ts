@@ -17,7 +17,7 @@ export interface Tab extends Selection {
 
 const storedTabs = v.array(v.object({ kind: v.picklist(['key', 'folder']), path: v.string() }));
 
-/** The open keys and folders of a connection in this window. The kept ones survive a reload. */
+/** The open keys and folders of a connection in this window. The kept ones survive a reload, and the last of them is shown. */
 export class Tabs {
   readonly #all = shallowRef<readonly Tab[]>([]);
   readonly #shown = shallowRef<Selection | null>(null);
@@ -35,6 +35,7 @@ export class Tabs {
       const read = fromText(path);
       return read.ok ? this.#newTab({ kind, path: read.bytes }, true) : [];
     });
+    this.#shown.value = this.#all.value.at(-1) ?? null;
     this.#stored = stored;
   }
 
