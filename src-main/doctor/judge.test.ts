@@ -226,7 +226,9 @@ it('beside a dead member the others are judged, and it is never called good', ()
   const facts = factsOf({});
   assert(facts.metrics && 'value' in facts.metrics);
   const members = facts.members.map((member) =>
-    member.id === IDS.at(-1) ? { ...member, isUp: false, status: null, earlier: null, answers: null } : member,
+    member.id === IDS.at(-1)
+      ? { ...member, isUp: false, status: null, earlier: null, answers: null }
+      : member,
   );
   const trouble = { more: { members, metrics: { value: facts.metrics.value.slice(0, -1) } } };
   expect(troublesOf(trouble)).toEqual({ reachable: 'warning' });

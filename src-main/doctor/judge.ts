@@ -78,7 +78,8 @@ function findingOf(check: CheckId, found: readonly Evidence[], facts: Facts): Fi
   const level = judged.length === 0 ? 'unknown' : worstOf(judged);
   if (level === 'unknown' && facts.cluster.health.up === 0)
     return { check, level, evidence: [seen('unknown', 'noMember')] };
-  const evidence = found.length === 0 ? [seen('unknown', 'untold')] : [...judged.toSorted(worstFirst), ...absent];
+  const evidence =
+    found.length === 0 ? [seen('unknown', 'untold')] : [...judged.toSorted(worstFirst), ...absent];
   return { check, level, evidence };
 }
 

@@ -32,7 +32,9 @@ export function untold({ name: member, row }: MemberFacts): Evidence {
 
 /** Whether the evidence says only that a member is down, which is a finding of its own. */
 export function isAbsence({ members }: Facts, { level, kind, member }: Evidence): boolean {
-  return level === 'unknown' && kind === 'noAnswer' && members.some(({ name, isUp }) => name === member && !isUp);
+  return (
+    level === 'unknown' && kind === 'noAnswer' && members.some(({ name, isUp }) => name === member && !isUp)
+  );
 }
 
 /** Judges the status of each member. One that tells none is unknown. */

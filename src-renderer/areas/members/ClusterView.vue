@@ -67,63 +67,65 @@ const header = computed(() => {
     />
     <ClusterTabs v-else>
       <template #alarms><AlarmBanner :state="members.state" /></template>
-      <div class="flex shrink-0 items-start gap-2 px-3 pb-2">
-        <StoryLines class="flex-1" :lines="parts.story" />
-        <UiIconButton
-          v-if="!parts.instead && parts.chosen"
-          :icon="PanelRight"
-          :label="t('members.detail.show')"
-          :pressed="!isFolded"
-          @click="isFolded = !isFolded"
-        />
-      </div>
-      <component :is="kind.faults" v-if="kind.faults" />
-      <AlarmBanner :state="members.state" />
-      <DivergenceBanner v-if="members.divergence" :divergence="members.divergence" />
-      <component :is="parts.instead" v-if="parts.instead" />
-      <template v-else>
-        <UiBanner
-          v-if="members.state?.isProxied"
-          class="mx-3 mb-2 shrink-0"
-          tone="info"
-          :title="t('members.proxied.title')"
-          :text="t('members.proxied.text')"
-        />
-        <UiFailure v-if="parts.error" class="m-3 shrink-0" :error="parts.error" />
-        <!-- In a narrow window the details are below the ring. -->
-        <div
-          class="relative flex flex-1 shrink-0 flex-col border-t border-line @min-[600px]:flex-row"
-          :class="isFolded ? '' : '@min-[600px]:pr-[324px]'"
-        >
-          <MemberRing
-            v-if="parts.members.length <= MAX_RING_NODES"
-            class="flex-1"
-            :members="parts.members"
-            :chosen="parts.chosen?.id ?? null"
-            :label="parts.ringLabel"
-            :vacancy="parts.vacancy"
-            :elected="parts.elected"
-            :toolbar="kind.toolbar"
-            :menu-of="menuOf"
-            :link-trouble="parts.linkTrouble"
-            :draw="draw"
-            @choose="choose"
+      <div class="above flex shrink-0 grow flex-col">
+        <div class="flex shrink-0 items-start gap-2 px-3 pb-2">
+          <StoryLines class="flex-1" :lines="parts.story" />
+          <UiIconButton
+            v-if="!parts.instead && parts.chosen"
+            :icon="PanelRight"
+            :label="t('members.detail.show')"
+            :pressed="!isFolded"
+            @click="isFolded = !isFolded"
           />
-          <MemberDetail
-            v-if="later?.chosen && !isFolded"
-            class="border-t border-line bg-surface @min-[600px]:absolute @min-[600px]:inset-y-0 @min-[600px]:right-0 @min-[600px]:w-[324px] @min-[600px]:border-t-0 @min-[600px]:border-l"
-            :view="later.chosen"
-            :label="later.detailLabel"
-            :facts="later.facts"
-          >
-            <template v-if="kind.detailEnd" #end>
-              <component :is="kind.detailEnd" :view="later.chosen" />
-            </template>
-            <component :is="kind.explanation" :view="later.chosen" />
-          </MemberDetail>
         </div>
-      </template>
-      <component :is="part" v-for="(part, index) in belowRing" :key="index" />
+        <component :is="kind.faults" v-if="kind.faults" />
+        <AlarmBanner :state="members.state" />
+        <DivergenceBanner v-if="members.divergence" :divergence="members.divergence" />
+        <component :is="parts.instead" v-if="parts.instead" />
+        <template v-else>
+          <UiBanner
+            v-if="members.state?.isProxied"
+            class="mx-3 mb-2 shrink-0"
+            tone="info"
+            :title="t('members.proxied.title')"
+            :text="t('members.proxied.text')"
+          />
+          <UiFailure v-if="parts.error" class="m-3 shrink-0" :error="parts.error" />
+          <!-- In a narrow window the details are below the ring. -->
+          <div
+            class="relative flex flex-1 shrink-0 flex-col border-t border-line @min-[600px]:flex-row"
+            :class="isFolded ? '' : '@min-[600px]:pr-[324px]'"
+          >
+            <MemberRing
+              v-if="parts.members.length <= MAX_RING_NODES"
+              class="flex-1"
+              :members="parts.members"
+              :chosen="parts.chosen?.id ?? null"
+              :label="parts.ringLabel"
+              :vacancy="parts.vacancy"
+              :elected="parts.elected"
+              :toolbar="kind.toolbar"
+              :menu-of="menuOf"
+              :link-trouble="parts.linkTrouble"
+              :draw="draw"
+              @choose="choose"
+            />
+            <MemberDetail
+              v-if="later?.chosen && !isFolded"
+              class="border-t border-line bg-surface @min-[600px]:absolute @min-[600px]:inset-y-0 @min-[600px]:right-0 @min-[600px]:w-[324px] @min-[600px]:border-t-0 @min-[600px]:border-l"
+              :view="later.chosen"
+              :label="later.detailLabel"
+              :facts="later.facts"
+            >
+              <template v-if="kind.detailEnd" #end>
+                <component :is="kind.detailEnd" :view="later.chosen" />
+              </template>
+              <component :is="kind.explanation" :view="later.chosen" />
+            </MemberDetail>
+          </div>
+        </template>
+        <component :is="part" v-for="(part, index) in belowRing" :key="index" />
+      </div>
       <MemberTable
         v-if="later && !parts.instead"
         class="max-h-[36%] shrink-0 border-t border-line"
@@ -133,3 +135,10 @@ const header = computed(() => {
     </ClusterTabs>
   </template>
 </template>
+
+<style scoped>
+/* In a view too low for a row of the table, this fills the view, and the whole table is reached by scrolling. */
+.above {
+  min-height: clamp(0px, (376px - 100%) * 1000, 100%);
+}
+</style>
