@@ -24,7 +24,8 @@ export const openedReview = shallowReadonly(shown);
 
 /** Opens the review, in place of any other. It plans the change, applies it as a job, and offers Undo. */
 export function openReview(review: Review): void {
-  shown.value = { ...review, id: next++ };
+  // Not a copy: texts that are getters follow a switch of the language.
+  shown.value = Object.assign(review, { id: next++ });
 }
 
 export function closeReview(): void {

@@ -45,7 +45,7 @@ const copy = () => copyAnnounced(asJson(row), t('logs.details.copied'));
       />
     </header>
     <div class="min-h-0 flex-1 overflow-auto px-3 py-2 text-sm select-text">
-      <p class="mb-2 font-medium break-words whitespace-pre-wrap">{{ row.message }}</p>
+      <p class="mb-2 font-medium break-words whitespace-pre-wrap" translate="no">{{ row.message }}</p>
       <dl class="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-4 gap-y-1">
         <dt class="text-ink-muted">{{ t('logs.details.time') }}</dt>
         <dd v-if="utc !== null">

@@ -32,7 +32,7 @@ const { row, columns, search } = defineProps<{
         <span v-else-if="column === 'caller'" class="cell font-mono text-xs text-ink-faint">{{
           row.caller
         }}</span>
-        <span v-else class="cell">
+        <span v-else class="cell" translate="no">
           <span :class="row.at === null ? 'font-mono text-xs' : ''"
             ><MarkedText :text="messageLine(row)" :search="search" ignore-case
           /></span>

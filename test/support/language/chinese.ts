@@ -64,8 +64,9 @@ function isEnglish(text: string): boolean {
 function readPage(remember: boolean): { said: string[]; clipped: string[] } {
   // Logs, commands and users' data stay as they are, and so does what was announced before the switch.
   const isKept = (element: Element) =>
-    element.closest('.cm-content, .xterm, [translate="no"], [data-swipe-direction], [aria-live].sr-only') !==
-      null || getComputedStyle(element).fontFamily.includes('monospace');
+    element.closest(
+      '.cm-content, .xterm, [translate="no"], [data-swipe-direction], :is([aria-live], [role="status"]):is(.sr-only, [data-hidden])',
+    ) !== null || getComputedStyle(element).fontFamily.includes('monospace');
   const isCut = (node: Node, parent: Element) => {
     const range = document.createRange();
     range.selectNode(node);
@@ -74,6 +75,8 @@ function readPage(remember: boolean): { said: string[]; clipped: string[] } {
       const { overflowX, overflowY, position } = getComputedStyle(box);
       const room = box.getBoundingClientRect();
       if (/auto|scroll/.test(overflowX + overflowY) || box.matches('.sr-only')) return false;
+      // A small card leaves out whole figures that have no room, in any language.
+      if (box.matches('.briefs') && text.top >= room.bottom - 6) return false;
       // A line of Chinese is a little higher than its box.
       const sticksOut =
         text.right > room.right + 1 || text.left < room.left - 1 || text.bottom > room.bottom + 6;

@@ -42,15 +42,24 @@ export function reviewComparison(
   }
 
   openReview({
-    title: t('patterns.compare.title'),
+    get title() {
+      return t('patterns.compare.title');
+    },
     request: {
       kind: 'compare',
       source: { kind: 'connection', connection: other.connection, prefix, selection },
       target: { connection: editor.connection, prefix: bytesOf(editor.prefix) },
       remove: true,
     },
-    notes: [t('patterns.compare.hint')],
-    instead: { label: t('patterns.compare.take'), run: take },
+    get notes() {
+      return [t('patterns.compare.hint')];
+    },
+    instead: {
+      get label() {
+        return t('patterns.compare.take');
+      },
+      run: take,
+    },
   });
 }
 
