@@ -8,7 +8,10 @@ import { speak } from './texts/index';
 
 /** Loads the language of QUORATE_LANG, else of the settings, else of the system. With `--json`, all stays English. */
 export async function chooseLanguage(args: readonly string[]): Promise<void> {
-  if (args.includes('--json')) return keepEnglish();
+  if (args.includes('--json')) {
+    keepEnglish();
+    return;
+  }
   const language = languageOfVariable() ?? languageOfSettings() ?? systemLanguage();
   if (language === 'en') return;
   const { speak: speakAsWindow } = await import('../src-renderer/i18n/language');

@@ -124,7 +124,8 @@ export class MemberProbe implements Disposable {
     const poll = () => {
       if (fastMs === null && this.owner.isResting?.()) {
         this.#latest = { startedAt: this.owner.clock(), endedAt: this.owner.clock() };
-        return this.schedule();
+        this.schedule();
+        return;
       }
       if (fastMs !== null && !this.owner.isLocal)
         this.#restsUntil = this.owner.clock() + this.#fastCalls.spend();

@@ -1,4 +1,4 @@
-import { type Component, defineComponent, h, shallowRef, watchEffect } from 'vue';
+import { type Component, defineComponent, h, shallowRef, watch } from 'vue';
 
 /** How long the first view has the page to itself. Milliseconds. */
 const PRELOAD_AFTER_MS = 1000;
@@ -19,7 +19,12 @@ export function deferred(
   return defineComponent({
     inheritAttrs: false,
     setup(_, { attrs }) {
-      watchEffect(() => (!loaded.value && isNeeded() ? loader() : undefined));
+      // Vue reports the failure of a watcher's promise to the error boundary.
+      watch(
+        () => !loaded.value && isNeeded(),
+        (isDue) => (isDue ? loader() : undefined),
+        { immediate: true },
+      );
       return () => loaded.value && h(loaded.value, attrs);
     },
   });

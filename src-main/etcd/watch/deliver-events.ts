@@ -12,15 +12,13 @@ interface Receiver {
     readonly rangeEnd?: Uint8Array;
     readonly filters?: readonly unknown[];
   };
-  /** Whether events outside the range may come: see `ownEnd`. */
-  readonly mayBeWider: boolean;
   readonly take: (events: readonly Event[]) => void;
 }
 
 /** Delivers the events that a response completes, in batches, and notes the last one as a landmark. */
 export function* deliverEvents(
   completed: Completed | null,
-  { client, assembler, range, mayBeWider, take }: Receiver,
+  { client, assembler, range, take }: Receiver,
 ): Generator<'long', void> {
   const last = completed?.runs.at(-1)?.last;
   if (!completed || last === undefined) return;
@@ -29,8 +27,9 @@ export function* deliverEvents(
   lineage.reached(last);
   const from = assembler.next;
   const { key, rangeEnd = new Uint8Array(0) } = range;
+  // `ownEnd` can widen the range.
   const isWanted = ({ kv }: Event) =>
-    kv !== undefined && kv.modRevision >= from && (!mayBeWider || isWithin(kv.key, key, rangeEnd));
+    kv !== undefined && kv.modRevision >= from && isWithin(kv.key, key, rangeEnd);
   let batch: readonly Event[] = [];
   const give = (next: bigint) => {
     assembler.markDelivered(next);
@@ -39,7 +38,7 @@ export function* deliverEvents(
   for (const run of completed.runs) {
     for (const events of run.batches()) {
       if (client.disposed) return;
-      const wanted = mayBeWider || run.first < from ? events.filter(isWanted) : events;
+      const wanted = events.filter(isWanted);
       if (wanted.length > 0) {
         // The revision of the next event may have begun in this batch.
         give(batch.at(-1)?.kv?.modRevision ?? from);

@@ -381,7 +381,6 @@ export class WatchSession implements Disposable {
         client: this.#client,
         assembler,
         range: this.#range,
-        mayBeWider: guard !== null,
         take,
       });
     else if (!created && isReliableProgress(response, upstream)) {

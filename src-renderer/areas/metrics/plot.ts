@@ -59,10 +59,10 @@ export function plotOptions({
     cursor: { y: false, drag: { x: false, y: false }, points: { show: false }, sync: { key: 'metrics' } },
     scales: {
       x: { range: () => [scene().from, scene().to] },
+      // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- uPlot has the enum only as a type. 3 is logarithmic.
       y:
         least === undefined
-          ? // eslint-disable-next-line @typescript-eslint/no-unsafe-enum-assignment -- uPlot has the enum only as a type. 3 is logarithmic.
-            { distr: 3, range: (_, __, max) => [LOG_FROM, top(max) * 3] }
+          ? { distr: 3, range: (_, __, max) => [LOG_FROM, top(max) * 3] }
           : { range: (_, __, max) => [0, top(max) * 1.15] },
     },
     axes: [
