@@ -50,6 +50,12 @@ const OF_DOCS = [
   ['upgrade', 'light'],
 ] as const;
 
+const OF_CHINESE_README = [
+  ['cluster-killed', 'light'],
+  ['keys', 'light'],
+  ['storage', 'light'],
+] as const;
+
 const upkeep = [
   ...screens.slice(0, screens.findIndex(({ name }) => name === 'cluster') + 1),
   ...usageScreens,
@@ -86,7 +92,7 @@ const lookIn = (language: Language, look: Look): Look =>
 export async function takeScreenshots(folder: string, language: Language): Promise<void> {
   await mkdir(folder, { recursive: true });
   const look = lookIn(language, async (page, name) => {
-    for (const [screen, theme] of OF_DOCS)
+    for (const [screen, theme] of language === 'en' ? OF_DOCS : OF_CHINESE_README)
       if (screen === name) await take(page, theme, join(folder, `${name}-${theme}.png`));
   });
   for (const list of [
