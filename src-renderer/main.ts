@@ -7,7 +7,7 @@ import { areasKey } from './navigation/area';
 import { preloadDeferred } from './navigation/deferred';
 import { isAudience } from './navigation/presenting';
 import { connection } from './rpc/engine';
-import { followLanguage } from './settings/follow-language';
+import { followLanguage, followSystemLanguage } from './settings/follow-language';
 import { syncPreferences } from './settings/sync-preferences';
 import { keepFocus } from './shell/keep-focus';
 import { keepPage } from './shell/keep-page';
@@ -29,7 +29,7 @@ window.addEventListener('unhandledrejection', (event) => {
   reportUnexpected(event.reason);
 });
 app.provide(areasKey, areas).use(createPinia());
-void Promise.all([followLanguage(), isAudience ? null : syncPreferences()]).then(() => {
+void Promise.all(isAudience ? [followSystemLanguage()] : [followLanguage(), syncPreferences()]).then(() => {
   app.mount('#app');
   if (!isAudience) void preloadDeferred();
 });

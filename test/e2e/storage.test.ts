@@ -46,7 +46,8 @@ it('the status bar leads to a nearly full cluster, which is compacted, defragmen
 
 it('the defaults end NOSPACE when the newest revisions hold all history, and no notice outlives its truth', async () => {
   const { page } = await launch(await forTest(TestHome.make()));
-  const flags = [`--quota-backend-bytes=${4 * 2 ** 20}`, '--backend-batch-limit=1'];
+  // In a smaller database, free pages can be most of the file when the alarm comes.
+  const flags = [`--quota-backend-bytes=${16 * 2 ** 20}`, '--backend-batch-limit=1'];
   const cluster = await forTest(startCluster({ size: 1, flags }));
   const [endpoint = ''] = cluster.endpoints;
   const fill = () =>
@@ -58,7 +59,7 @@ it('the defaults end NOSPACE when the newest revisions hold all history, and no 
     );
   await putAll(
     endpoint,
-    Array.from({ length: 250 }, () => ['small', 'x'] as const),
+    Array.from({ length: 700 }, () => ['small', 'x'] as const),
   );
   await fill();
   const connections = new ConnectionView(page);
@@ -78,7 +79,7 @@ it('the defaults end NOSPACE when the newest revisions hold all history, and no 
 
   await steps.getByRole('button', { name: 'Compact…' }).click();
   await dialog.getByRole('button', { name: 'Compact' }).click();
-  await steps.filter({ hasText: /KiB of 4 MiB in use.*Done/s }).waitFor();
+  await steps.filter({ hasText: /KiB of 16 MiB in use.*Done/s }).waitFor();
   await spaces.getByText('Defragment to shrink').waitFor();
   await cluster.etcdctl(['defrag']);
   await spaces.getByText('Defragment to shrink').waitFor({ state: 'detached' });

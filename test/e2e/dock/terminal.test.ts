@@ -71,7 +71,7 @@ describe('the terminal in the dock', () => {
     await terminal.type('NOTE="still the same shell"; echo no""ted');
     await terminal.shows('noted');
     await app.page.reload();
-    await terminal.openPanel();
+    await terminal.input.waitFor({ state: 'attached' });
     await terminal.shows('HELLO FROM THE TERMINAL');
     await terminal.type('echo "It is $NOTE."');
     await terminal.shows('It is still the same shell.');

@@ -45,7 +45,7 @@ it('the engine refuses the audience everything but a look at local clusters', as
     if (Reflect.get(Object(answer), 'code') !== 'VIEW_ONLY') open.push(path.join('.'));
   }
   expect(open.join(' ')).toBe(
-    'app.hello app.stage local.watch members.watch timeline.open timeline.rows timeline.picture timeline.story drills.watch',
+    'app.hello app.stage local.watch members.watch timeline.open timeline.rows timeline.picture timeline.story drills.dictionary drills.watch',
   );
   const refused = { code: 'VIEW_ONLY' };
   await expect(client.timeline.open({ kind: 'recording', id: 'any' })).rejects.toMatchObject(refused);
