@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { textWidth } from '@shared/text-width';
 import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import type { NewElection } from '../../members/cluster-kind';
@@ -46,7 +47,10 @@ const tones = {
 /** Font sizes. A long figure is smaller, so that it stays inside the disc. */
 const small = computed(() => Math.max(12, radius * 0.25));
 const large = computed(() =>
-  Math.min(radius * (lines.value.below === null ? 0.68 : 0.56), (radius * 2.7) / lines.value.figure.length),
+  Math.min(
+    radius * (lines.value.below === null ? 0.68 : 0.56),
+    (radius * 2.7) / textWidth(lines.value.figure),
+  ),
 );
 </script>
 
