@@ -15,15 +15,18 @@ const last = computed(
 </script>
 
 <template>
-  <button
-    type="button"
-    class="flex min-h-7 w-full items-center gap-2 border-l-2 px-3 py-0.5 text-left hover:bg-hover focus-visible:-outline-offset-2"
+  <div
+    class="flex items-center gap-2 border-l-2 pr-3 hover:bg-hover"
     :class="isShown ? 'border-accent bg-hover font-medium' : 'border-transparent'"
-    :aria-current="isShown"
-    :aria-label="drill.title"
-    :aria-describedby="facts"
   >
-    <span class="min-w-0 flex-1 break-words">{{ drill.title }}</span>
+    <button
+      type="button"
+      class="min-h-7 min-w-0 flex-1 py-0.5 pl-3 text-left break-words focus-visible:-outline-offset-2"
+      :aria-current="isShown"
+      :aria-describedby="facts"
+    >
+      {{ drill.title }}
+    </button>
     <span
       :id="facts"
       class="flex shrink-0 items-center gap-2 text-xs font-normal text-ink-muted tabular-nums"
@@ -35,5 +38,5 @@ const last = computed(
       </span>
       <span v-else class="size-4" />
     </span>
-  </button>
+  </div>
 </template>

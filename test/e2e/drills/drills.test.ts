@@ -79,7 +79,11 @@ it.each(['Cut the leader off', 'Lose the majority'])(
     await page.getByText('Every promise held').waitFor({ timeout: 90_000 });
     await page.getByRole('table', { name: 'Changes of leader' }).waitFor();
     await button(page, 'Close and delete its cluster').click();
-    await button(page, title).getByRole('img', { name: 'Last run: Every promise held' }).waitFor();
+    await page
+      .getByRole('listitem')
+      .filter({ has: button(page, title) })
+      .getByRole('img', { name: 'Last run: Every promise held' })
+      .waitFor();
   },
 );
 
