@@ -1,15 +1,9 @@
 #!/usr/bin/env node
-import { version } from '../package.json';
 
 // A package runs this file in Electron as Node. The programs that it starts must not inherit that.
 delete process.env['ELECTRON_RUN_AS_NODE'];
 
 async function run(args: readonly string[]): Promise<number> {
-  // Scripts ask for this alone, and it needs no other file.
-  if (args.length === 1 && args[0] === '--version') {
-    process.stdout.on('error', () => undefined).write(`${version}\n`);
-    return 0;
-  }
   await (await import('./language')).chooseLanguage(args);
   // Commands take their texts when they load.
   const { runProgram } = await import('./program');
