@@ -45,11 +45,10 @@ export function sentenceIn(wording: Wording, { at, node, fact }: StoryPart): str
   const say = (key: TextKey, more = {}) => t(key, { ...named, ...more });
   switch (fact.kind) {
     case 'leaves':
-      // A name takes a space after it, and a full-width bracket takes none.
       return say(
         `story.fact.leaves.${fact.how}`,
         fact.led === null ? {} : { node: t('story.leader', named) },
-      ).replace('） ', '）');
+      );
     case 'toppled':
       return inTurn([
         say(fact.peerTerm ? 'story.fact.toppledIn' : 'story.fact.toppled'),

@@ -28,7 +28,7 @@ export default {
     cutOff: '{about} 被隔离',
   },
   after: '在 {time}后',
-  leader: '{node}（Leader，任期 {led}）',
+  leader: '任期 {led} 的 Leader {node}',
   fact: {
     leaves: {
       killed: '{node} 于 {at} 被杀死。',
