@@ -15,6 +15,9 @@ const EVENT_TAG = (EVENTS << 3) | 2;
  */
 const BATCH = { events: 256, bytes: 2 ** 20 };
 
+/** How many events are read before the reader may pause. */
+const READ_AT_ONCE = 64;
+
 /** Events of a response, at least one. */
 export class EventRun {
   /** The revisions of its first and its last event. */
@@ -40,10 +43,10 @@ export class EventRun {
     this.#end = start;
   }
 
-  /** Adds the event in the current field, which begins at `start`, and up to a batch of those that follow. Throws MalformedMessage. */
+  /** Adds the event in the current field, which begins at `start`, and some of those that follow. Throws MalformedMessage. */
   addFrom(fields: Fields, start: number): void {
     this.#add(fields, start);
-    for (let count = 1; count < BATCH.events && this.#bytes[fields.end] === EVENT_TAG; count++) {
+    for (let count = 1; count < READ_AT_ONCE && this.#bytes[fields.end] === EVENT_TAG; count++) {
       fields.next();
       this.#add(fields, this.#end);
     }

@@ -35,7 +35,7 @@ const text = new TextDecoder();
 /** More than is shown of a reason. Decoding all of 200 MB would block the event loop for seconds. */
 const REASON_BYTES = 2048;
 
-/** Reads a response, and yields after each batch of events so that the caller can pause. Throws MalformedMessage. */
+/** Reads a response, and yields after every few events so that the caller can pause. Throws MalformedMessage. */
 export function* readResponse(bytes: Uint8Array): Generator<'long', WatchAnswer> {
   let revision = 0n;
   let clusterId = 0n;

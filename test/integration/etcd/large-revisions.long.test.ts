@@ -116,7 +116,7 @@ describe(`a revision of ${KEYS} events`, () => {
     await until('all is there', () => watch.session.revision === 7n);
     expect(watch.got).toEqual([...all, 'after']);
     const [slicesOfReading] = slices;
-    expect(slicesOfReading).toBeGreaterThan(KEYS / 500);
+    expect(slicesOfReading).toBeGreaterThan(KEYS / 100);
     expect(slices.size).toBeGreaterThan(KEYS / 500);
   });
 
