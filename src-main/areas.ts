@@ -35,6 +35,10 @@ import { backupsArea } from './backups/area';
 import { snapshotsArea } from './snapshots/area';
 import { metricsArea } from './metrics/area';
 import { doctorArea } from './doctor/area';
+import { clientsArea } from './clients/area';
+import { clusterFilesArea } from './cluster-files/area';
+import { checkpointsArea } from './checkpoints/area';
+import { snippetsArea } from './snippets/area';
 
 type AreaServices = EngineServices & { readonly locks: Locks };
 
@@ -71,6 +75,10 @@ const areas = {
   snapshots: snapshotsArea,
   metrics: metricsArea,
   doctor: doctorArea,
+  clients: clientsArea,
+  clusterFiles: clusterFilesArea,
+  checkpoints: checkpointsArea,
+  snippets: snippetsArea,
   // Opened last and so disposed of first, because jobs use the other areas.
   jobs: jobsArea,
 } satisfies { readonly [Name in AreaName]: OpenArea<AreaServices, Name> };

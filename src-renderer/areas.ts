@@ -21,6 +21,10 @@ import { backupsArea } from './areas/backups/area';
 import { snapshotsArea } from './areas/snapshots/area';
 import { metricsArea } from './areas/metrics/area';
 import { doctorArea } from './areas/doctor/area';
+import { clientsArea } from './areas/clients/area';
+import { clusterFilesArea } from './areas/cluster-files/area';
+import { checkpointsArea } from './areas/checkpoints/area';
+import { snippetsArea } from './areas/snippets/area';
 
 /** Every area, in the order of the rail and of the dock. This list is all the window knows about the areas. */
 export const areas: readonly Area[] = [
@@ -46,4 +50,8 @@ export const areas: readonly Area[] = [
   snapshotsArea,
   metricsArea,
   doctorArea,
+  clientsArea,
+  clusterFilesArea,
+  checkpointsArea,
+  snippetsArea,
 ];

@@ -30,6 +30,10 @@ import { backups } from './backups';
 import { snapshots } from './snapshots';
 import { metrics } from './metrics';
 import { doctor } from './doctor';
+import { clients } from './clients';
+import { clusterFiles } from './cluster-files';
+import { checkpoints } from './checkpoints';
+import { snippets } from './snippets';
 
 /** Everything that a window can ask of the engine, over any transport: one entry per area. */
 export const contract = {
@@ -65,6 +69,10 @@ export const contract = {
   snapshots,
   metrics,
   doctor,
+  clients,
+  clusterFiles,
+  checkpoints,
+  snippets,
 };
 
 /** The name of an area, the same on both sides. */

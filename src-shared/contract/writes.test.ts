@@ -3,7 +3,7 @@ import { procedures } from './procedures.fixture';
 
 /**
  * The procedures that were checked, and write to no remote cluster. A new procedure belongs here, or is declared with `writing`.
- * Streams and the rows of lists only read. `local` and `drills` work on local clusters alone, which have no guard.
+ * Streams and the rows of lists only read. The areas of `LOCAL` work on local clusters alone, which have no guard.
  */
 const HARMLESS: Readonly<Record<string, string>> = {
   access: 'refresh',
@@ -49,13 +49,16 @@ const CONTINUING: Readonly<Record<string, string>> = {
   workload: 'stop',
 };
 
+const LOCAL = /^(local|drills|clients|clusterFiles|checkpoints)\./;
+
 const listed = [HARMLESS, CONTINUING].flatMap((table) =>
   Object.entries(table).flatMap(([area, names]) => names.split(/\s+/).map((name) => `${area}.${name}`)),
 );
 
 it('every procedure either declares what it writes, or is known to need no guard', () => {
   const others = procedures.filter(
-    ({ name, isWriting, isStream }) => !isWriting && !isStream && !/^(local|drills)\.|\.rows$/.test(name),
+    ({ name, isWriting, isStream }) =>
+      !isWriting && !isStream && !LOCAL.test(name) && !name.endsWith('.rows'),
   );
   expect(others.map(({ name }) => name).sort()).toEqual(listed.sort());
 });

@@ -44,6 +44,12 @@ import backups from './backups';
 import snapshots from './snapshots';
 import metrics from './metrics';
 import doctor from './doctor';
+import clients from './clients';
+import findings from './findings';
+import clusterFiles from './clusterFiles';
+import checkpoints from './checkpoints';
+import snippets from './snippets';
+import program from './program';
 
 /** How figures are written, as a BCP 47 tag. */
 export const locale = 'en-US';
@@ -101,4 +107,10 @@ export const texts = {
   snapshots,
   metrics,
   doctor,
+  clients,
+  findings,
+  clusterFiles,
+  checkpoints,
+  snippets,
+  program,
 };

@@ -1,0 +1,3 @@
+import type { Area } from '../../navigation/area';
+
+export const clusterFilesArea: Area = { id: 'clusterFiles' };

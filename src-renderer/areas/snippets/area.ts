@@ -1,0 +1,3 @@
+import type { Area } from '../../navigation/area';
+
+export const snippetsArea: Area = { id: 'snippets' };
