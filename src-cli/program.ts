@@ -1,4 +1,5 @@
 import { version } from '../package.json';
+import { addCheckpointCommands } from './checkpoints/definitions';
 import { addClusterCommands } from './clusters/definitions';
 import { addCompletion } from './completion/definition';
 import { addDrill } from './drill/definition';
@@ -31,6 +32,7 @@ export function runProgram(args: readonly string[]): Promise<number> {
   addKeyCommands(program);
   program.commandsGroup(texts.groups.upkeep);
   addDoctor(program);
+  addCheckpointCommands(program);
   addSnapshot(program);
   addStorageCommands(program);
   program.commandsGroup(texts.groups.failures);

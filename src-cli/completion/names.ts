@@ -20,6 +20,7 @@ export async function namesOf(name: string, command: string): Promise<readonly s
     return [
       ...new Set(['leader', 'follower', ...(await clusters()).flatMap(({ nodes }) => nodes.map(nameOf))]),
     ];
+  if (name === 'checkpoint') return checkpoints();
   if (name !== 'connection') return [];
   const saved = await read(connections, join(dataFolderPath(), 'connections.json'));
   return saved?.connections.map(nameOf) ?? [];
@@ -27,11 +28,26 @@ export async function namesOf(name: string, command: string): Promise<readonly s
 
 const nameOf = ({ name }: { readonly name: string }) => name;
 
-async function clusters() {
+/** The names in a folder, without hidden ones. */
+async function namesIn(folder: string): Promise<string[]> {
+  return (await readdir(folder).catch(() => [])).filter((name) => !name.startsWith('.'));
+}
+
+async function clusterFolders(): Promise<string[]> {
   const folder = join(dataFolderPath(), 'clusters');
-  const ids = (await readdir(folder).catch(() => [])).filter((id) => !id.startsWith('.'));
-  const records = await Promise.all(ids.map((id) => read(cluster, join(folder, id, 'cluster.json'))));
+  return (await namesIn(folder)).map((id) => join(folder, id));
+}
+
+async function clusters() {
+  const folders = await clusterFolders();
+  const records = await Promise.all(folders.map((folder) => read(cluster, join(folder, 'cluster.json'))));
   return records.filter((record) => record !== null);
+}
+
+async function checkpoints(): Promise<string[]> {
+  const folders = await clusterFolders();
+  const files = await Promise.all(folders.map((folder) => namesIn(join(folder, 'checkpoints'))));
+  return [...new Set(files.flat().flatMap((file) => /^.+(?=\.db$)/.exec(file) ?? []))];
 }
 
 /** null for a file that is missing or damaged. */

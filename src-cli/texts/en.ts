@@ -1,3 +1,4 @@
+import { checkpoints } from './en-checkpoints';
 import { clusters } from './en-clusters';
 import { drill } from './en-drill';
 import { guards } from './en-guards';
@@ -12,6 +13,7 @@ const phrases: readonly (readonly [RegExp, string])[] = [];
 
 /** The command's texts in English: each other language has the same names. */
 export const en = {
+  checkpoints,
   clusters,
   drill,
   guards,

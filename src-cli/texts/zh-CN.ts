@@ -1,5 +1,6 @@
 import type { Translation } from '@shared/language';
 import type { en } from './en';
+import { checkpoints } from './zh-CN-checkpoints';
 import { clusters } from './zh-CN-clusters';
 import { doctor } from './zh-CN-doctor';
 import { drill } from './zh-CN-drill';
@@ -35,6 +36,7 @@ const phrases: typeof en.program.phrases = [
 ];
 
 export const zhCN = {
+  checkpoints,
   clusters,
   drill,
   guards,

@@ -18,6 +18,7 @@ import { patternScreens } from './patterns/screens';
 import { type Screen, screens } from './screens';
 import { ServedApp, WINDOW } from './app/served-app';
 import { backupScreens } from './backup-screens';
+import { checkpointScreens } from './checkpoint-screens';
 import { healthScreens } from './health-screens';
 import { metricsScreens } from './metrics-screens';
 import { snapshotScreens } from './snapshot-screens';
@@ -59,6 +60,7 @@ const OF_CHINESE_README = [
 const upkeep = [
   ...screens.slice(0, screens.findIndex(({ name }) => name === 'cluster') + 1),
   ...usageScreens,
+  ...checkpointScreens,
   ...backupScreens,
   ...snapshotScreens,
   ...metricsScreens,

@@ -1,1 +1,29 @@
-export default {};
+export default {
+  title: 'Checkpoints',
+  open: 'Checkpoints…',
+  command: 'Save or go back to a checkpoint…',
+  dialog: 'Checkpoints of {name}',
+  about: 'A checkpoint holds the keys, leases, users and roles. Going back restarts all nodes.',
+  name: 'Name',
+  badName:
+    'Use up to 60 letters, digits, spaces, dots, hyphens and underscores. Begin with a letter or digit.',
+  save: 'Save checkpoint',
+  replace: 'Replace checkpoint',
+  notRunning: 'Start the cluster to save a checkpoint.',
+  empty: 'No checkpoints yet.',
+  saved: 'Saved',
+  size: 'Size',
+  actions: 'Actions',
+  goBack: 'Go back',
+  goBackTo: 'Go back to {name}',
+  done: '{cluster} is back at “{name}”.',
+  canUndo: 'The state that it replaced is the checkpoint “{name}”.',
+  foldersKept:
+    'The cluster could not save the state that it replaced, so its data folders are kept. See Storage.',
+  notRaised: 'This etcd cannot raise the revision, so clients may not notice. Restart them.',
+  undo: 'Undo',
+  delete: 'Delete {name}',
+  deleteTitle: 'Delete the checkpoint “{name}”?',
+  deleteText: 'You cannot go back to it afterwards.',
+  deleteSubmit: 'Delete checkpoint',
+};

@@ -16,4 +16,12 @@ export default {
     what: 'The file of this backup was moved, deleted or replaced.',
     next: 'Put it back, or connect its disk.',
   },
+  CHECKPOINT_EXISTS: {
+    what: 'The checkpoint “{name}” already exists.',
+    next: 'Choose another name, or replace it.',
+  },
+  CHECKPOINT_NOT_FOUND: {
+    what: 'This cluster has no checkpoint “{name}”.',
+    next: 'Choose one from the list of its checkpoints.',
+  },
 };

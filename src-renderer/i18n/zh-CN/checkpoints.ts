@@ -1,1 +1,30 @@
-export default {};
+import type { Translation } from '@shared/language';
+import type en from '../en/checkpoints';
+
+export default {
+  title: '检查点',
+  open: '检查点…',
+  command: '保存或回到检查点…',
+  dialog: '{name} 的检查点',
+  about: '检查点包含键、租约、用户和角色。回到检查点会重启所有节点。',
+  name: '名称',
+  badName: '最多 60 个字符，可使用文字、数字、空格、点、连字符和下划线，并以文字或数字开头。',
+  save: '保存检查点',
+  replace: '替换检查点',
+  notRunning: '请先启动集群，再保存检查点。',
+  empty: '还没有检查点。',
+  saved: '保存时间',
+  size: '大小',
+  actions: '操作',
+  goBack: '回到此处',
+  goBackTo: '回到此处：{name}',
+  done: '{cluster} 已回到“{name}”。',
+  canUndo: '被替换的状态已保存为检查点“{name}”。',
+  foldersKept: '集群无法保存被替换的状态，因此保留了原有的数据文件夹。请查看“存储”。',
+  notRaised: '此 etcd 无法提升修订版本，客户端可能察觉不到变化。请重启客户端。',
+  undo: '撤销',
+  delete: '删除 {name}',
+  deleteTitle: '删除检查点“{name}”？',
+  deleteText: '删除后将无法再回到该检查点。',
+  deleteSubmit: '删除检查点',
+} satisfies Translation<typeof en>;

@@ -18,4 +18,12 @@ export default {
     what: '此备份的文件已被移动、删除或替换。',
     next: '请将文件放回原处，或接上它所在的磁盘。',
   },
+  CHECKPOINT_EXISTS: {
+    what: '检查点“{name}”已存在。',
+    next: '请换一个名称，或替换它。',
+  },
+  CHECKPOINT_NOT_FOUND: {
+    what: '此集群没有检查点“{name}”。',
+    next: '请从检查点列表中选择。',
+  },
 } satisfies Translation<typeof en>;

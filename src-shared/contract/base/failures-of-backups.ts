@@ -10,4 +10,7 @@ export const backupFailures = {
   BACKUP_NEEDS_ROOM: v.object({ folder: v.string(), neededMiB: v.number(), freeMiB: v.number() }),
   /** The backup is no longer listed, or its file was moved, deleted or replaced. */
   BACKUP_GONE: v.object({}),
+  /** The cluster has a checkpoint of that name, and the user has not agreed to replace it. */
+  CHECKPOINT_EXISTS: v.object({ name: v.string() }),
+  CHECKPOINT_NOT_FOUND: v.object({ name: v.string() }),
 } as const;
