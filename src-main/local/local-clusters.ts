@@ -26,6 +26,7 @@ import { asChosen } from './cluster/own-etcd';
 import { cloneCluster, type CloneOrder } from './recovery/clone';
 import { databasesOf, savedEntriesOf } from './recovery/databases';
 import { keptFoldersOf } from './recovery/kept-data';
+import type { ClientFault, ClientTrouble, TrafficReport } from './relay/traffic';
 import type { Protection } from './security/protection';
 import type { User } from './security/user-file';
 import { startUpgrade, type UpgradeOptions } from './upgrade/upgrade-job';
@@ -315,6 +316,28 @@ export class LocalClusters implements Disposable {
   /** Closes the connections between two nodes once. Throws NOT_FOUND, NODE_UNPROTECTED. */
   async dropLink(cluster: string, [one, other]: readonly [string, string]): Promise<void> {
     await this.#cluster(cluster).links.drop(one, other);
+  }
+
+  /** Reports what the clients do, four times a second, also while the cluster is stopped. Throws NOT_FOUND, as the next four. */
+  followTraffic(cluster: string, listener: (report: TrafficReport) => void): Disposable {
+    return this.#cluster(cluster).links.followTraffic(listener);
+  }
+
+  clientFaults(cluster: string): Live<readonly ClientFault[]> {
+    return this.#cluster(cluster).links.clientFaults;
+  }
+
+  /** See `ClientOrder`, also for the next two. */
+  async disturbClient(cluster: string, pid: number, trouble: ClientTrouble): Promise<void> {
+    await this.#cluster(cluster).links.orderForClient({ kind: 'disturb', pid, trouble });
+  }
+
+  async healClient(cluster: string, pid: number | null): Promise<void> {
+    await this.#cluster(cluster).links.orderForClient({ kind: 'heal', pid });
+  }
+
+  async resetClient(cluster: string, pid: number): Promise<void> {
+    await this.#cluster(cluster).links.orderForClient({ kind: 'reset', pid });
   }
 
   /** See `Registry.close`. */

@@ -42,7 +42,7 @@ export class TestRelay {
   }
 
   drop(one: number, other: number): Promise<void> {
-    return this.#keeper.update([one, other]);
+    return this.#keeper.update({ kind: 'drop', between: [one, other] });
   }
 
   async dispose(): Promise<void> {

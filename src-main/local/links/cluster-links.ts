@@ -3,13 +3,14 @@ import type { FailureValue } from '@shared/contract/base/failures';
 import type { LastingFault, LinkFault } from '@shared/contract/links';
 import { Failure } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
-import { waitAtMost } from '../../base/live';
+import { type Live, waitAtMost } from '../../base/live';
 import { makeNodeFolder } from '../data/folders';
 import type { LocalNode } from '../node/node';
 import { chooseListening } from '../process/listening';
 import type { Listening } from '../process/plan';
 import type { ClusterRecord } from '../record/record';
-import type { RelayPlan } from '../relay/protocol';
+import type { ClientOrder, RelayPlan } from '../relay/protocol';
+import type { ClientFault, TrafficReport } from '../relay/traffic';
 import { rulesOf, withoutNode } from './faults';
 import { nodePlan } from './node-plan';
 import { RelayKeeper, type RelayOptions } from './relay-keeper';
@@ -105,7 +106,21 @@ export class ClusterLinks implements Disposable {
   /** Closes the connections between two nodes once; etcd connects again. Throws NOT_FOUND, NODE_UNPROTECTED. */
   async drop(one: string, other: string): Promise<void> {
     const [from, to] = this.#relayed([one, other]);
-    if (from && to) await this.#relay.update([from.record.peerPort, to.record.peerPort]);
+    if (from && to)
+      await this.#relay.update({ kind: 'drop', between: [from.record.peerPort, to.record.peerPort] });
+  }
+
+  get clientFaults(): Live<readonly ClientFault[]> {
+    return this.#relay.clientFaults;
+  }
+
+  /** Resolves when the relay has carried it out. A process that has ended, or a cluster that is stopped, is no error. */
+  orderForClient(order: ClientOrder): Promise<void> {
+    return this.#relay.update(order);
+  }
+
+  followTraffic(listener: (report: TrafficReport) => void): Disposable {
+    return this.#relay.followTraffic(listener);
   }
 
   /** The relay stays for as long as a node lives. */

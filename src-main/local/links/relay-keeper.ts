@@ -1,12 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { errorText } from '../../base/failure';
 import type { Disposable } from '../../base/lifecycle';
+import { type Live, LiveValue } from '../../base/live';
 import type { Log } from '../../base/log';
 import type { Launcher } from '../../base/programs/launcher';
 import { Backoff } from '../../base/scheduling/backoff';
 import { portHolder } from '../process/port-holder';
-import type { RelayPlan, RelayReport, RelayRequest } from '../relay/protocol';
+import type { RelayOrder, RelayPlan, RelayReport } from '../relay/protocol';
+import type { ClientFault, TrafficReport } from '../relay/traffic';
 import { RelayChannel } from './relay-channel';
+import { TrafficFollower } from './traffic-follower';
 
 export interface RelayOptions {
   /** The cluster's folder. */
@@ -23,6 +26,7 @@ export class RelayKeeper implements Disposable {
   readonly #plan: () => RelayPlan;
   readonly #options: RelayOptions;
   readonly #backoff = new Backoff();
+  readonly #clientFaults = new LiveValue<readonly ClientFault[]>([]);
   #channel: RelayChannel | null = null;
   /** The plan that the relay was last given; null when it may not have it. */
   #sent: RelayPlan | null = null;
@@ -48,10 +52,19 @@ export class RelayKeeper implements Disposable {
     return this.#taken;
   }
 
-  /** Resolves when the relay has carried out the current plan. Never fails: it sets `problem`, and keeps trying. */
-  update(drop?: RelayRequest['drop']): Promise<void> {
+  get clientFaults(): Live<readonly ClientFault[]> {
+    return this.#clientFaults;
+  }
+
+  /** See `TrafficFollower`. */
+  followTraffic(listener: (report: TrafficReport) => void): Disposable {
+    return new TrafficFollower(this.#options.folder, listener);
+  }
+
+  /** Resolves when the relay has carried out the current plan, and the order. Never fails: it sets `problem`, and keeps trying. */
+  update(order?: RelayOrder): Promise<void> {
     return this.#inTurn(() =>
-      this.#apply(drop).then(
+      this.#apply(order).then(
         () => this.#setProblem(null),
         (error: unknown) => {
           this.#setProblem(errorText(error));
@@ -76,14 +89,17 @@ export class RelayKeeper implements Disposable {
     return this.#turn;
   }
 
-  async #apply(drop: RelayRequest['drop']): Promise<void> {
+  async #apply(order: RelayOrder | undefined): Promise<void> {
     const plan = this.#plan();
-    if (!drop && isDeepStrictEqual(plan, this.#sent)) return;
+    if (!order && isDeepStrictEqual(plan, this.#sent)) return;
     this.#sent = plan;
     const { folder, launcher } = this.#options;
-    const reported = (report: RelayReport) => void this.#noteTaken(report.taken);
+    const reported = ({ taken, clientFaults }: RelayReport) => {
+      void this.#noteTaken(taken);
+      this.#noteClientFaults(clientFaults);
+    };
     const ask = async (channel: RelayChannel | null) =>
-      channel !== null && this.#use(channel).ask({ plan, drop });
+      channel !== null && this.#use(channel).ask({ plan, order, pid: process.pid });
     // A relay that is found can be just ending.
     const isDone = (await ask(this.#channel)) || (await ask(await RelayChannel.find(folder, reported)));
     if (plan.nodes.length === 0) await this.#disconnect();
@@ -96,6 +112,7 @@ export class RelayKeeper implements Disposable {
     this.#channel = channel;
     void channel.closed.then(() => {
       if (channel !== this.#channel) return;
+      this.#noteClientFaults([]);
       this.#options.log.warn('a relay ended', { folder: this.#options.folder });
       this.#channel = null;
       this.#updateSoon();
@@ -107,6 +124,7 @@ export class RelayKeeper implements Disposable {
     const channel = this.#channel;
     this.#channel = null;
     await channel?.end();
+    this.#noteClientFaults([]);
   }
 
   #updateSoon(): void {
@@ -119,6 +137,10 @@ export class RelayKeeper implements Disposable {
     const { folder, log } = this.#options;
     if (reason !== null && reason !== this.#problem) log.error('a relay did not start', { folder, reason });
     this.#problem = reason;
+  }
+
+  #noteClientFaults(faults: readonly ClientFault[]): void {
+    if (!isDeepStrictEqual(faults, this.#clientFaults.value)) this.#clientFaults.value = faults;
   }
 
   /** Finding a holder takes a while, so a later report can overtake this one. */

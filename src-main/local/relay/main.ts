@@ -28,8 +28,8 @@ setInterval(() => void check(), CHECK_MS);
 function serve(engine: Socket): void {
   awaitsEngineUntil = 0;
   engines.add(engine);
-  onRequest(engine, ({ plan, drop }) => {
-    if (drop) relay.drop(drop);
+  onRequest(engine, ({ plan, order }) => {
+    if (order?.kind === 'drop') relay.drop(order.between);
     void relay.apply(plan).then(() => report(engine, true));
   });
   const leave = () => {
@@ -50,7 +50,13 @@ async function check(): Promise<void> {
 
 function report(engine: Socket, isAnswer: boolean): void {
   reported = relay.taken.join();
-  send(engine, { version: PROTOCOL_VERSION, pid: process.pid, isAnswer, taken: relay.taken });
+  send(engine, {
+    version: PROTOCOL_VERSION,
+    pid: process.pid,
+    isAnswer,
+    taken: relay.taken,
+    clientFaults: [],
+  });
 }
 
 function endIfIdle(): void {

@@ -1,13 +1,19 @@
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
+import type { ClientFault, ClientTrouble, TrafficReport } from './traffic';
 
 // What passes between the engine and a cluster's relay, as lines of JSON.
 
 /** Raise it with any change here. An engine replaces a relay that reports another version, as after an update. */
-export const PROTOCOL_VERSION = 1;
+export const PROTOCOL_VERSION = 2;
 
 /** The relay's socket for the engine, in the cluster's folder. Windows has a named pipe instead. */
 export const CONTROL_SOCKET = 'relay.sock';
+
+/** Whoever connects to this socket gets `TrafficReport`s. Windows has none, because etcd holds its client ports there. */
+export const TRAFFIC_SOCKET = 'traffic.sock';
+/** The time between two reports of traffic. Milliseconds. */
+export const TRAFFIC_INTERVAL_MS = 250;
 
 /** A link that is up for a while, then cut for a while, again and again. Milliseconds. */
 export interface Flap {
@@ -62,22 +68,37 @@ export interface RelayPlan {
   readonly isShared: boolean;
 }
 
+/** What a relay does once. */
+export type RelayOrder =
+  /** Closes the connections between two nodes, by their peer ports. */
+  { readonly kind: 'drop'; readonly between: readonly [number, number] } | ClientOrder;
+
+export type ClientOrder =
+  /** Replaces the fault of a process. */
+  | { readonly kind: 'disturb'; readonly pid: number; readonly trouble: ClientTrouble }
+  /** Ends the fault of a process, or all (null). */
+  | { readonly kind: 'heal'; readonly pid: number | null }
+  /** Resets the connections of a process. */
+  | { readonly kind: 'reset'; readonly pid: number };
+
 export interface RelayRequest {
   readonly plan: RelayPlan;
-  /** Closes the connections between two nodes once, by their peer ports. */
-  readonly drop?: readonly [number, number] | undefined;
+  readonly order?: RelayOrder | undefined;
+  /** The engine's process, whose connections are not those of a client. */
+  readonly pid: number;
 }
 
-/** Sent when a request is carried out, and whenever `taken` changes. */
+/** Sent when a request is carried out, and whenever `taken` or `clientFaults` changes. */
 export interface RelayReport {
   readonly version: number;
   readonly pid: number;
   readonly isAnswer: boolean;
   /** The planned ports that other programs have. The relay keeps trying to get them. */
   readonly taken: readonly number[];
+  readonly clientFaults: readonly ClientFault[];
 }
 
-export function send(socket: Socket, message: RelayRequest | RelayReport): void {
+export function send(socket: Socket, message: RelayRequest | RelayReport | TrafficReport): void {
   socket.write(`${JSON.stringify(message)}\n`);
 }
 
@@ -87,6 +108,10 @@ export function onRequest(socket: Socket, listener: (request: RelayRequest) => v
 
 export function onReport(socket: Socket, listener: (report: RelayReport) => void): void {
   onMessage(socket, (message) => listener(message as RelayReport));
+}
+
+export function onTraffic(socket: Socket, listener: (report: TrafficReport) => void): void {
+  onMessage(socket, (message) => listener(message as TrafficReport));
 }
 
 function onMessage(socket: Socket, listener: (message: unknown) => void): void {

@@ -1,3 +1,5 @@
+import type { LinkTrouble } from '@shared/contract/links';
+
 // What a relay has seen of a cluster's clients. It holds no value, token or password.
 // Times are milliseconds since 1970, with fractions. Keys are base64, revisions decimal, and lease IDs hex.
 
@@ -89,4 +91,14 @@ export interface TrafficReport {
   readonly calls: readonly SeenCall[];
   /** How many calls were left out, because the follower did not keep up. */
   readonly skipped: number;
+}
+
+/** `cut` closes a client's connections, and its new ones. `slow` applies to each direction of each connection. */
+export type ClientTrouble = Exclude<LinkTrouble, { kind: 'flap' }>;
+
+/** It lasts until it is healed, or until its process or the relay ends. */
+export interface ClientFault {
+  readonly pid: number;
+  readonly at: number;
+  readonly trouble: ClientTrouble;
 }
