@@ -40,6 +40,10 @@ export default {
     what: 'The name “{name}” is already taken.',
     next: 'Choose another name.',
   },
+  CLIENT_GONE: {
+    what: 'The process of this client has ended, or cannot be found.',
+    next: 'Choose a client that is connected.',
+  },
   NAME_MISMATCH: {
     what: 'The typed name “{typed}” is not “{expected}”. Nothing was deleted.',
     next: 'Type the name exactly as it is shown.',

@@ -37,6 +37,10 @@ export default {
     what: '名称“{name}”已被使用。',
     next: '请换一个名称。',
   },
+  CLIENT_GONE: {
+    what: '此客户端的进程已结束，或无法找到。',
+    next: '请选择一个已连接的客户端。',
+  },
   NAME_MISMATCH: {
     what: '输入的名称“{typed}”与“{expected}”不符。未删除任何内容。',
     next: '请按显示的名称原样输入。',

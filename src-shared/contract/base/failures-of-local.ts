@@ -160,6 +160,8 @@ export const localFailures = {
   ETCD_TOO_OLD: v.object({ version: v.string(), minimum: v.string() }),
   /** The named clusters use that version of etcd. */
   ETCD_IN_USE: v.object({ version: v.string(), clusters: v.array(v.string()) }),
+  /** The client is no longer known, or its process could not be found. */
+  CLIENT_GONE: v.object({}),
   /** Not a version like 3.6.14. */
   VERSION_INVALID: v.object({ version: v.string() }),
   /** The release, or its archive for this system, does not exist. */
