@@ -1,5 +1,8 @@
+import { findings } from './en-findings';
+
 /** The stories of a timeline. `{after}` is the text of that name, or nothing when the time is not known. */
 export default {
+  findings,
   label: 'Story',
   none: 'Each election gets its story here.',
   place: '{n} of {of}',

@@ -1,7 +1,9 @@
 import type { Translation } from '../language';
 import type en from './en';
+import { findings } from './zh-CN-findings';
 
 export default {
+  findings,
   label: '解说',
   none: '每次选举的解说都会显示在这里。',
   place: '{n} / {of}',
