@@ -47,6 +47,7 @@ import doctor from './doctor';
 import clients from './clients';
 import findings from './findings';
 import clusterFiles from './clusterFiles';
+import yaml from './yaml';
 import checkpoints from './checkpoints';
 import snippets from './snippets';
 import program from './program';
@@ -110,6 +111,7 @@ export const texts = {
   clients,
   findings,
   clusterFiles,
+  yaml,
   checkpoints,
   snippets,
   program,
