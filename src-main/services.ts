@@ -11,6 +11,8 @@ import type { Log } from './base/log';
 import { PerConnection } from './base/per-connection';
 import { DirectWrites } from './changes/direct-writes';
 import { Journal } from './changes/journal/journal';
+import { Plans } from './changes/plans';
+import { ClusterFiles } from './cluster-files/cluster-files';
 import type { ChangeWriter } from './changes/writer';
 import { Connections, type LocalConnections } from './connections/connections';
 import { type Etcdctl, etcdctlFor } from './connections/etcdctl-choice';
@@ -22,6 +24,7 @@ import { Jobs } from './jobs/jobs';
 import { UnfinishedJobs } from './jobs/unfinished-jobs';
 import { ClusterClients } from './local/cluster-clients';
 import { LocalClusters } from './local/local-clusters';
+import { checkTuning } from './local/record/tuning';
 import { localShells } from './local/shell';
 import { Metrics } from './metrics/metrics';
 import { Backups } from './backups/backups';
@@ -55,6 +58,8 @@ export interface EngineServices extends ServicesOptions {
   readonly jobs: Jobs;
   readonly toolchain: Toolchain;
   readonly clusters: LocalClusters;
+  /** Builds local clusters from files. */
+  readonly clusterFiles: ClusterFiles;
   readonly remotes: RemoteConnections;
   /** Connections to local and remote clusters alike. */
   readonly connections: Connections;
@@ -134,6 +139,16 @@ export async function openServices(
   const sources = parts.add(await Sources.open(join(dataFolder, 'transfer'), connections));
   const journal = parts.add(new Journal(join(dataFolder, 'changes'), log));
   const changes = new DirectWrites(journal, (to) => connections.client(to));
+  const plans = parts.add(new Plans({ connections, sources, journal, jobs, commands, log }));
+  const clusterFiles = new ClusterFiles({
+    clusters,
+    connections,
+    sources,
+    plans,
+    jobs,
+    toolchain,
+    checkTuning,
+  });
   const timelines = parts.add(new Timelines(clusters, connections));
   const metrics = parts.add(new Metrics(connections, (id) => remotes.recordOf(id)?.metricsUrls));
   const backups = new Backups({ dataFolder, connections, clusters, remotes, jobs, commands, log });
@@ -145,6 +160,7 @@ export async function openServices(
     jobs,
     toolchain,
     clusters,
+    clusterFiles,
     remotes,
     connections,
     values: parts.add(new Values({ launcher, messageOf })),

@@ -1,5 +1,6 @@
 import access from './failures-of-access';
 import changes from './failures-of-changes';
+import clusterFiles from './failures-of-cluster-files';
 import files from './failures-of-files';
 import formats from './failures-of-formats';
 import history from './failures-of-history';
@@ -156,6 +157,7 @@ export default {
   ...files,
   ...changes,
   ...sources,
+  ...clusterFiles,
   ...formats,
   ...history,
   ...snapshots,

@@ -2,6 +2,7 @@ import type { Translation } from '@shared/language';
 import type en from '../en/failures';
 import access from './failures-of-access';
 import changes from './failures-of-changes';
+import clusterFiles from './failures-of-cluster-files';
 import files from './failures-of-files';
 import formats from './failures-of-formats';
 import history from './failures-of-history';
@@ -151,6 +152,7 @@ export default {
   ...files,
   ...changes,
   ...sources,
+  ...clusterFiles,
   ...formats,
   ...history,
   ...snapshots,

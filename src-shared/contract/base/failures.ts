@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { bytes } from './bytes';
 import { changeFailures } from './failures-of-changes';
+import { clusterFileFailures } from './failures-of-cluster-files';
 import { historyFailures } from './failures-of-history';
 import { sourceFailures } from './failures-of-sources';
 import { fileFailures } from './failures-of-files';
@@ -67,6 +68,7 @@ const single = {
   ...localFailures,
   ...fileFailures,
   ...sourceFailures,
+  ...clusterFileFailures,
   ...changeFailures,
   ...historyFailures,
   ...snapshotFailures,
