@@ -11,7 +11,7 @@ import { checkpointsRequest } from './request';
 function useCheckpointActions(): Actions<Connection> {
   return useActions('checkpoints', [
     {
-      id: 'open',
+      id: 'checkpoints',
       section: 'checkpoints',
       title: () => t('checkpoints.open'),
       command: () => t('checkpoints.command'),
