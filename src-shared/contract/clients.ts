@@ -12,7 +12,7 @@ const leaseId = v.string();
 
 /** What is done to all connections of a client, and to its new ones, until it is restored. */
 export const clientFault = v.variant('kind', [
-  /** No byte passes in either direction. */
+  /** They are closed at once. */
   v.object({ kind: v.literal('cut') }),
   /** Its bytes are delayed in each direction. */
   v.object({
@@ -156,6 +156,7 @@ const callFilter = v.partial(
     /** Empty for all. */
     methods: v.array(v.string()),
     client: v.nullable(v.string()),
+    member: v.nullable(v.string()),
     onlyFailed: v.boolean(),
   }),
 );

@@ -1,172 +1,25 @@
-import type { EventRow, WatchQuery, WatchRow } from '@shared/contract/watch';
-import type { Disposable } from '../../base/lifecycle';
-import { Listeners } from '../../base/listeners';
-import type { ListSource } from '../../base/list';
-import type { Entry, EventLog } from './event-log';
-import { ChangeThrottle } from './change-throttle';
+import type { WatchQuery, WatchRow } from '@shared/contract/watch';
+import { LogView } from '../../base/log-view/log-view';
 import { asStored } from './decoder';
-import { type Matcher, matcherOf } from './matcher';
+import type { Entry, EventLog } from './event-log';
+import { matcherOf } from './matcher';
 import { rowOf } from './rows';
 
-/** How long one slice of filtering may block the event loop, in milliseconds. */
-const SLICE_MS = 6;
-/** The most entries that wait for their values to be decoded. Others who decode get their turn after these. */
-const MAX_UNDECIDED = 256;
-
-/**
- * The entries of a log that match a filter, as a list that follows the log. Each entry is checked once, when it
- * arrives; a full log is processed in slices of a few milliseconds, during which the list grows. Without a filter
- * the list is the log itself and costs nothing. Does not own the log.
- */
-export class EventView implements ListSource<WatchRow> {
-  readonly #log: EventLog;
-  readonly #matches: Matcher | null;
-  readonly #isGrouped: boolean;
-  /** Number of the first entry after those that it may show. */
-  readonly #end: number;
-  readonly #listeners = new Listeners();
-  readonly #subscription: Disposable;
-  /** Numbers of the matching entries; those before `#head` were dropped by the log. */
-  #hits: number[] = [];
-  /** The hits that stand for several events of a transaction. Such a hit is the last of them. */
-  readonly #groups = new Map<number, EventRow['group']>();
-  /** Revision of the last hit; null for a marker. */
-  #revision: bigint | null = null;
-  #head = 0;
-  #forgotten = 0;
-  /** Number of the next entry to check. */
-  #next: number;
-  #version = 0;
-  #slice: NodeJS.Immediate | null = null;
-  #isDecoding = false;
-  #isDisposed = false;
-  /** Length, `dropped` and the last hit as last reported; every change alters at least one of them. */
-  #told = '';
-  readonly #pace = new ChangeThrottle(() => this.#listeners.emit());
-
+/** The events of a watch that match a filter. In a grouped view, those of one transaction share a row. */
+export class EventView extends LogView<Entry, WatchRow> {
   constructor(
     log: EventLog,
     { grouped = false, between, ...filter }: Omit<WatchQuery, 'watch'>,
     decoder = asStored,
   ) {
-    this.#log = log;
-    this.#matches = matcherOf(filter, decoder) ?? (grouped || between ? () => true : null);
-    this.#isGrouped = grouped;
-    this.#next = between?.first ?? log.first;
-    this.#end = between ? between.last + 1 : Infinity;
-    this.#subscription = log.onChange(() => {
-      if (this.#isDecoding) this.#tell();
-      else if (!this.#slice) this.#advance();
+    super(log, {
+      matches: matcherOf(filter, decoder),
+      rowOf(seq, entry, group) {
+        const row = rowOf(seq, entry);
+        return group && row.kind === 'event' ? { ...row, group } : row;
+      },
+      ...(grouped && { groupOf: ({ chunk, index, marker }) => (marker ? null : chunk.revision(index)) }),
+      ...(between && { between }),
     });
-    this.#advance();
-  }
-
-  get length(): number {
-    return this.#matches ? this.#hits.length - this.#head : this.#log.visibleEnd - this.#log.first;
-  }
-
-  get version(): number {
-    return this.#version;
-  }
-
-  /** Rows of this list that the log dropped or cleared; without a filter, including those from before the view. */
-  get dropped(): number {
-    return this.#matches ? this.#forgotten + this.#head : this.#log.first;
-  }
-
-  rows(from: number, to: number): readonly WatchRow[] {
-    this.#forget();
-    const rows: WatchRow[] = [];
-    for (let at = Math.max(from, 0); at < Math.min(to, this.length); at++) {
-      const seq = this.#matches ? this.#hits[this.#head + at] : this.#log.first + at;
-      const entry = seq === undefined ? null : this.#log.entry(seq);
-      if (seq === undefined || !entry) continue;
-      const [row, group] = [rowOf(seq, entry), this.#groups.get(seq)];
-      rows.push(group && row.kind === 'event' ? { ...row, group } : row);
-    }
-    return rows;
-  }
-
-  onChange(listener: () => void): Disposable {
-    return this.#listeners.add(listener);
-  }
-
-  async dispose(): Promise<void> {
-    this.#isDisposed = true;
-    if (this.#slice) clearImmediate(this.#slice);
-    this.#slice = null;
-    this.#pace.dispose();
-    this.#listeners.clear();
-    await this.#subscription.dispose();
-  }
-
-  /** Checks entries for one slice of time, and continues in the next turn if more are left. */
-  #advance(): void {
-    this.#slice = null;
-    this.#forget();
-    if (this.#matches) this.#search(this.#matches);
-    this.#tell();
-  }
-
-  #search(matches: Matcher): void {
-    this.#next = Math.max(this.#next, this.#log.first);
-    const until = performance.now() + SLICE_MS;
-    const undecided = new Map<number, ReturnType<Matcher>>();
-    const isLeft = () => this.#next < Math.min(this.#log.visibleEnd, this.#end);
-    while (isLeft() && undecided.size < MAX_UNDECIDED) {
-      const seq = this.#next++;
-      const entry = this.#log.entry(seq);
-      const verdict = entry !== null && matches(entry);
-      // A hit waits for the entries before it.
-      if (entry && verdict === true && undecided.size === 0) this.#hit(seq, entry);
-      else if (verdict !== false) undecided.set(seq, verdict);
-      if (performance.now() > until) break;
-    }
-    if (undecided.size > 0) void this.#decide(undecided);
-    else if (isLeft()) this.#slice = setImmediate(() => this.#advance());
-  }
-
-  async #decide(undecided: ReadonlyMap<number, ReturnType<Matcher>>): Promise<void> {
-    this.#isDecoding = true;
-    for (const [seq, verdict] of undecided) {
-      const entry = (await verdict) && this.#log.entry(seq);
-      if (entry) this.#hit(seq, entry);
-    }
-    this.#isDecoding = false;
-    if (this.#isDisposed) return;
-    this.#slice = setImmediate(() => this.#advance());
-    this.#tell();
-  }
-
-  #hit(seq: number, { chunk, index, marker }: Entry): void {
-    const revision = marker || !this.#isGrouped ? null : chunk.revision(index);
-    const continues = revision !== null && revision === this.#revision && this.length > 0;
-    const before = continues ? this.#hits.pop() : undefined;
-    this.#revision = revision;
-    this.#hits.push(seq);
-    if (before === undefined) return;
-    const { first, count } = this.#groups.get(before) ?? { first: before, count: 1 };
-    this.#groups.delete(before);
-    this.#groups.set(seq, { first, count: count + 1 });
-  }
-
-  /** Removes what the log has dropped. */
-  #forget(): void {
-    const oldest = () => this.#hits[this.#head] ?? Infinity;
-    for (; oldest() < this.#log.first; this.#head++) this.#groups.delete(oldest());
-    if (this.#head < 4096 || this.#head < this.#hits.length / 2) return;
-    this.#hits = this.#hits.slice(this.#head);
-    this.#forgotten += this.#head;
-    this.#head = 0;
-  }
-
-  /** Reports nothing when nothing matched: a quiet list costs its window nothing. */
-  #tell(): void {
-    this.#forget();
-    const now = `${this.length} ${this.dropped} ${this.#hits.at(-1) ?? ''}`;
-    if (now === this.#told) return;
-    this.#told = now;
-    this.#version++;
-    this.#pace.changed(this.length + this.dropped);
   }
 }

@@ -10,7 +10,7 @@ import { EventLog } from './event-log';
 import { EventView } from './event-view';
 import { fieldOf } from '../../base/search/json-field';
 import { matcherOf } from './matcher';
-import { patternOf } from './pattern';
+import { patternOf } from '../../base/search/pattern';
 
 const pod = (replicas: number) =>
   Buffer.from(JSON.stringify({ replicas, ports: [{ name: 'http' }], 'a.b': null }));

@@ -1,4 +1,3 @@
-import { hasCapital } from '@shared/bytes';
 import type { EventFilter } from '@shared/contract/watch';
 import { type Condition, keyChanges, noCondition } from '@shared/contract/watch-rules';
 import { signedLeaseId } from '@shared/lease-id';
@@ -6,8 +5,7 @@ import type { Decoder } from './decoder';
 import { place } from './event-chunk';
 import type { Entry } from './event-log';
 import { bytesOf } from '../../base/search/glob';
-import { caselessNeedle, exactNeedle } from '../../base/search/needle';
-import { containing, patternOf } from './pattern';
+import { containing, patternOf, searchingFor } from '../../base/search/pattern';
 
 /** Gives a promise only when a value must be decoded. The entry need not stay valid for that. */
 export type Matcher = (entry: Entry) => boolean | Promise<boolean>;
@@ -74,7 +72,7 @@ function byKey({ key }: Condition): Matcher | null {
 
 function bySearch({ search, within }: Partial<EventFilter>, decoder: Decoder): Matcher | null {
   if (!search || search.length === 0) return null;
-  const contains = containing(search, hasCapital(search) ? exactNeedle : caselessNeedle);
+  const contains = searchingFor(search);
   const inValue = inEitherForm(contains, decoder);
   return (entry) =>
     (within !== 'value' && contains(entry.chunk.key(entry.index))) || (within !== 'key' && inValue(entry));

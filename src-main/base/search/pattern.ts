@@ -1,10 +1,16 @@
-import { bytesOf, globRegex, singleWildcardsIn } from '../../base/search/glob';
-import { exactNeedle } from '../../base/search/needle';
+import { hasCapital } from '@shared/bytes';
+import { bytesOf, globRegex, singleWildcardsIn } from './glob';
+import { caselessNeedle, exactNeedle } from './needle';
 
 /** Tests whether keys or values contain these bytes, in linear time. */
 export function containing(sought: Uint8Array, needleOf = exactNeedle): (bytes: Buffer) => boolean {
   const needle = needleOf(sought);
   return (bytes) => needle.search(bytes)(0) !== null;
+}
+
+/** As `containing`, for what a user has typed into a search: case counts only if it has a capital. */
+export function searchingFor(typed: Uint8Array): (bytes: Buffer) => boolean {
+  return containing(typed, hasCapital(typed) ? exactNeedle : caselessNeedle);
 }
 
 /**

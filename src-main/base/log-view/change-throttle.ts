@@ -1,4 +1,4 @@
-import type { Disposable } from '../../base/lifecycle';
+import type { Disposable } from '../lifecycle';
 
 /** A flood brings this many rows in this many milliseconds: a dozen screens, which nobody can read. */
 const [FLOOD_ROWS, FLOOD_MS] = [500, 500];
