@@ -7,7 +7,7 @@ import type {
   ClusterFileRef,
   OpenOrder,
 } from '@shared/contract/cluster-files';
-import type { Cluster, CreateCluster } from '@shared/contract/local';
+import type { Cluster, ClusterTuning, CreateCluster } from '@shared/contract/local';
 import { etcdOfVersion } from '@shared/local/etcd-of-version';
 import { Failure, isFailure } from '../base/failure';
 import { clusterFilePath } from '../base/files/cluster-file-path';
@@ -16,7 +16,7 @@ import type { Toolchain } from '../toolchain/toolchain';
 import { summaryOf } from './blueprint';
 import { fill, type FillNeeds } from './fill';
 import { readOrigin, writeOrigin } from './origin';
-import type { ClusterFile, ReadNeeds } from './read-file';
+import { type ClusterFile, readClusterFile, type ReadNeeds } from './read-file';
 
 type Needs = FillNeeds &
   ReadNeeds & {
@@ -24,8 +24,13 @@ type Needs = FillNeeds &
     readonly toolchain: Pick<Toolchain, 'state' | 'rescan' | 'resolve'>;
   };
 
-/** `drill` is the title of the drill that the cluster is for. */
-type Order = Omit<BuildOrder, 'path'> & { readonly drill?: string };
+interface Order extends Omit<BuildOrder, 'path'> {
+  /** The title of the drill that the cluster is for. */
+  readonly drill?: string;
+  /** What the drill needs. It replaces the file's settings, and adds to its flags. */
+  readonly tuning?: Partial<ClusterTuning>;
+  readonly minNodes?: number;
+}
 
 /** Builds local clusters from cluster files. The contract says what each call does. */
 export class ClusterFiles {
@@ -35,7 +40,7 @@ export class ClusterFiles {
   constructor(private readonly needs: Needs) {}
 
   async read(ref: ClusterFileRef): Promise<ClusterFileReading> {
-    const { path, file, problems } = await this.#read(ref);
+    const { path, file, problems } = await readClusterFile(ref, this.needs);
     const built = this.clustersOf(ref.path).map((cluster) => this.#asBuilt(cluster, file));
     return { path, problems, built, summary: file && summaryOf(file.blueprint) };
   }
@@ -92,8 +97,10 @@ export class ClusterFiles {
   /** Finds out, before anything is made or deleted, whether the etcd exists and the imports can be read. */
   async #check({ blueprint, seeds }: ClusterFile, order: Order, signal: AbortSignal): Promise<CreateCluster> {
     const { sources, toolchain, checkTuning } = this.needs;
-    const { name = blueprint.name, nodes: size = blueprint.nodes, security = blueprint.security } = order;
-    const { tuning } = blueprint;
+    const { name = blueprint.name, security = blueprint.security } = order;
+    const size = order.nodes ?? Math.max(blueprint.nodes, order.minNodes ?? 1);
+    const extraFlags = [...blueprint.tuning.extraFlags, ...(order.tuning?.extraFlags ?? [])];
+    const tuning = { ...blueprint.tuning, ...order.tuning, extraFlags };
     checkTuning(tuning, size, security);
     const etcd = await toolchain.resolve(order.etcdPath ?? (await this.#installed(blueprint.etcd)));
     for (const seed of seeds) if ('source' in seed) await (await sources.open(seed.source, signal)).dispose();
@@ -145,13 +152,8 @@ export class ClusterFiles {
     }
   }
 
-  /** Loads the YAML parser at the first call. */
-  async #read(ref: ClusterFileRef | null, env?: Order['env']) {
-    return (await import('./read-file')).readClusterFile(ref, this.needs, env);
-  }
-
   async #usable(ref: ClusterFileRef | null, env?: Order['env']): Promise<ClusterFile> {
-    const { path, file, problems } = await this.#read(ref, env);
+    const { path, file, problems } = await readClusterFile(ref, this.needs, env);
     if (!file) throw new Failure('CLUSTER_FILE_INVALID', { path, problems });
     return file;
   }

@@ -103,6 +103,7 @@ async function addAccounts(
   { clusters, connections }: FillNeeds,
   signal: AbortSignal,
 ): Promise<void> {
+  if (!blueprint.hasAuth && blueprint.users.length + blueprint.roles.length === 0) return;
   const [client, options] = [connections.client({ kind: 'local', cluster: id }), { signal }];
   const passwordOf = ({ password }: Account) => (typeof password === 'object' ? env[password.env] : password);
   const add = (name: string, password: string | undefined) =>

@@ -15,7 +15,7 @@ export type FieldPath = readonly (string | number)[];
 export type Report = (kind: YamlProblem['kind'], path: FieldPath, detail?: string) => void;
 
 /** `written` is null when the text does not have the fields of a cluster file. `report` adds to `problems`. */
-interface Parsed {
+export interface Parsed {
   readonly written: WrittenFile | null;
   readonly problems: readonly YamlProblem[];
   readonly report: Report;

@@ -11,7 +11,7 @@ import { readBytes } from '../base/files/regular-file';
 import { textOfFile } from '../base/files/text-file';
 import type { Sources } from '../sources/sources';
 import { type Blueprint, blueprintOf, type CheckTuning, type Import, type KeyValue } from './blueprint';
-import { parseClusterFile, type Report } from './parse';
+import type { Parsed, Report } from './parse';
 
 export interface ReadNeeds {
   readonly sources: Pick<Sources, 'recognise'>;
@@ -36,6 +36,8 @@ interface FileReading {
   readonly problems: YamlProblem[];
 }
 
+const NO_FILE: Parsed = { written: {}, problems: [], report: () => undefined };
+
 /**
  * Reads a cluster file and finds its imports. No file (null) gives the defaults. With `env`, a password's variable that is not
  * set is a problem. Throws for a file that cannot be read, or is no text.
@@ -47,9 +49,7 @@ export async function readClusterFile(
 ): Promise<FileReading> {
   const place = ref ? clusterFilePath(ref.path) : '';
   const path = ref?.uploadedAs ?? place;
-  const read = () => readBytes(place, MAX_CLUSTER_FILE_MIB * 2 ** 20);
-  const yaml = ref ? textOfFile(await withFileFailures(path, 'read', read), path) : '';
-  const { written, problems, report } = parseClusterFile(yaml);
+  const { written, problems, report } = ref ? await parse(place, path) : NO_FILE;
   if (!written) return { path, file: null, problems: [...problems] };
 
   const blueprint = blueprintOf(written, path, checkTuning, report);
@@ -64,6 +64,12 @@ export async function readClusterFile(
   }
   const file = problems.length > 0 ? null : { blueprint, seeds, digest: await digestOf(written, seeds) };
   return { path, file, problems: problems.toSorted((a, b) => a.line - b.line) };
+}
+
+/** Loads the YAML parser at the first call. */
+async function parse(path: string, name: string): Promise<Parsed> {
+  const bytes = await withFileFailures(name, 'read', () => readBytes(path, MAX_CLUSTER_FILE_MIB * 2 ** 20));
+  return (await import('./parse')).parseClusterFile(textOfFile(bytes, name));
 }
 
 async function seedOf(

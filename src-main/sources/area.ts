@@ -8,9 +8,7 @@ const never = new AbortController().signal;
 export function sourcesArea(needs: ExportNeeds, os: Implementer['sources']) {
   const { sources } = needs;
   const router = {
-    recognise: os.recognise.handler(async ({ input }) =>
-      (await import('./open-file')).recogniseFile(input.file),
-    ),
+    recognise: os.recognise.handler(({ input }) => sources.recognise(input.file)),
     inspect: os.inspect.handler(async ({ input, signal = never }) => {
       const file = await sources.open(input.source, signal);
       await file.dispose();

@@ -1,4 +1,4 @@
-import type { ConnectionSource, FileSource, FileSummary, KeySource } from '@shared/contract/sources';
+import type { ConnectionSource, FileSource, FileSummary, KeyFile, KeySource } from '@shared/contract/sources';
 import type { Disposable } from '../base/lifecycle';
 import type { Connections } from '../connections/connections';
 import { type FindHits, openConnection } from './open-connection';
@@ -36,6 +36,11 @@ export class Sources implements SourceOpener, Disposable {
     }
     const { openFile } = await import('./open-file');
     return openFile(source, await this.transfers.newPath(), signal);
+  }
+
+  /** Tells a file's format from its name and its beginning. */
+  async recognise(file: KeyFile) {
+    return (await import('./open-file')).recogniseFile(file);
   }
 
   dispose(): Promise<void> {

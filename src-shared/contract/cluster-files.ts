@@ -60,7 +60,7 @@ const choices = {
   security: v.optional(clusterSecurity),
 };
 
-const buildOrder = v.object({ path: v.nullable(ofFile.entries.path), ...choices });
+export const buildOrder = v.object({ path: v.nullable(ofFile.entries.path), ...choices });
 export type BuildOrder = v.InferOutput<typeof buildOrder>;
 
 const openOrder = v.object({ ...ofFile.entries, ...choices, replaces: v.optional(v.string()) });

@@ -45,7 +45,6 @@ import snapshots from './snapshots';
 import metrics from './metrics';
 import doctor from './doctor';
 import clients from './clients';
-import findings from './findings';
 import clusterFiles from './clusterFiles';
 import yaml from './yaml';
 import checkpoints from './checkpoints';
@@ -109,7 +108,6 @@ export const texts = {
   metrics,
   doctor,
   clients,
-  findings,
   clusterFiles,
   yaml,
   checkpoints,
