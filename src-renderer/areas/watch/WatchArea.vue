@@ -2,6 +2,7 @@
 import { Eye } from '@lucide/vue';
 import { computed, ref, useId, useTemplateRef } from 'vue';
 import { registerCommands } from '../../actions/commands';
+import { pauseOnSpace } from '../../lists/log/pause-key';
 import StoppedCluster from '../../members/StoppedCluster.vue';
 import { useStoppedCluster } from '../../members/stopped';
 import { t } from '../../i18n/text';
@@ -42,13 +43,7 @@ function close(id: string): void {
   else void watches.stop(id);
 }
 
-/** Space pauses anywhere in the log, except where it presses a button or types a space. */
-function onSpace(event: KeyboardEvent): void {
-  const taken = 'input, button, select, textarea, [role="radio"], [role="tab"]';
-  if (!watches.current || (event.target instanceof Element && event.target.closest(taken))) return;
-  event.preventDefault();
-  togglePause();
-}
+const onSpace = pauseOnSpace(togglePause);
 
 registerCommands(() => {
   const group = t('watch.command.group');

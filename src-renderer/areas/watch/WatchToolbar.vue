@@ -1,16 +1,13 @@
 <script setup lang="ts">
-import { ArrowDownToLine, Eraser, Pause, Play } from '@lucide/vue';
 import { budgets, type WatchInfo } from '@shared/contract/watch';
 import { computed, useTemplateRef } from 'vue';
 import { t } from '../../i18n/text';
+import LogButtons from '../../lists/log/LogButtons.vue';
 import UiBadge from '../../ui/UiBadge.vue';
-import UiButton from '../../ui/buttons/UiButton.vue';
-import UiIconButton from '../../ui/buttons/UiIconButton.vue';
-import UiToggle from '../../ui/buttons/UiToggle.vue';
 import UiListCount from '../../ui/list/UiListCount.vue';
 import { formatNumber, formatBytes } from '../../words/format';
 import { droppedText } from './files/dropped';
-import FilterBar from './filter/FilterBar.vue';
+import WatchFilter from './filter/WatchFilter.vue';
 import { useWatches } from './watches';
 import WatchState from './WatchState.vue';
 
@@ -40,22 +37,15 @@ const droppedHint = computed(() => {
   <div role="toolbar" :aria-label="t('watch.toolbar')" class="border-b border-line px-3 py-1">
     <div class="flex min-h-7 flex-wrap items-center gap-x-2 gap-y-1">
       <WatchState :watch="watch" :stale="watches.stale" @retry="watches.retry(watch.id)" />
-      <UiButton
-        :data-hint="t(watch.paused ? 'watch.resumeHint' : 'watch.pauseHint')"
-        size="sm"
-        :icon="watch.paused ? Play : Pause"
-        @click="emit('pause')"
-      >
-        {{ t(watch.paused ? 'watch.resume' : 'watch.pause') }}
-      </UiButton>
-      <UiIconButton :icon="Eraser" size="sm" :label="t('watch.clear')" @click="emit('clear')" />
-      <UiToggle
-        v-model="follows"
-        :icon="ArrowDownToLine"
-        :label="t('watch.follow')"
-        :hint="t('watch.followHint')"
+      <LogButtons
+        v-model:follows="follows"
+        :paused="watch.paused"
+        :pause-hint="t(watch.paused ? 'watch.resumeHint' : 'watch.pauseHint')"
+        :follow-hint="t('watch.followHint')"
+        @pause="emit('pause')"
+        @clear="emit('clear')"
       />
-      <FilterBar ref="filterBar" />
+      <WatchFilter ref="filterBar" />
       <UiBadge v-if="stale" tone="warn">{{ t('watch.state.stale') }}</UiBadge>
       <UiListCount
         class="ml-auto"

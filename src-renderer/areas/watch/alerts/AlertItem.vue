@@ -7,7 +7,7 @@ import { t } from '../../../i18n/text';
 import { engineInfo } from '../../../rpc/engine';
 import UiIconButton from '../../../ui/buttons/UiIconButton.vue';
 import { formatDateTime, formatNumber } from '../../../words/format';
-import { conditionWords } from '../filter/condition-form';
+import { conditionWords } from '../../../lists/log/condition-form';
 import { changeChoiceOf } from '../filter/filter';
 import { endedBy, firedBy } from './alerts';
 

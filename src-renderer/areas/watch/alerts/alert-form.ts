@@ -2,7 +2,7 @@ import type { AlertRule } from '@shared/contract/watch-rules';
 import { reactive } from 'vue';
 import { defineKeptForm } from '../../../ui/form/kept-form';
 import type { TypedNumber } from '../../../ui/form/typed-number';
-import { type ConditionForm, formOf } from '../filter/condition-form';
+import { type ConditionForm, formOf } from '../../../lists/log/condition-form';
 import { changeChoiceOf } from '../filter/filter';
 
 interface AlertForm extends Omit<AlertRule, 'changes' | 'condition' | 'quietSeconds'> {

@@ -1,19 +1,17 @@
-import { fromText, toText } from '@shared/bytes';
+import { toText } from '@shared/bytes';
 import { type CutBytes, type WatchQuery, watchQuery } from '@shared/contract/watch';
 import {
   condition as conditionSchema,
   type KeyChangeKind,
   keyChanges,
-  isNarrowing,
   MAX_RULE_TEXT,
   noCondition,
 } from '@shared/contract/watch-rules';
 import { defineStore } from 'pinia';
 import * as v from 'valibot';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
+import { useLogFilter } from '../../../lists/log/log-filter';
 import { preferences } from '../../../settings/preferences';
-import { useSearchText } from '../../../ui/form/search-text';
-import { conditionOf, formOf } from './condition-form';
 
 /** The choices of the filter, and the changes they let through. */
 export const changeChoices = {
@@ -63,34 +61,13 @@ export function forgetFilter(watchId: string): void {
 
 /** The filter of the visible watch. Each watch has its own, which survives a restart. */
 export const useWatchFilter = defineStore('watch-filter', () => {
-  /** Escaped text. */
-  const { typed, search, setText } = useSearchText();
+  const common = useLogFilter();
+  const { typed, mistake, bytes, form, condition } = common;
   const within = ref<WatchQuery['within']>('any');
   const changes = ref<ChangeChoice>('all');
-
-  const parsed = computed(() => fromText(search.value));
-  /**
-   * Where the search text is invalid; null when it is valid. While it is invalid, the previous search stays
-   * in effect.
-   */
-  const mistake = computed(() => (parsed.value.ok ? null : parsed.value));
-  const bytes = ref<Uint8Array>(new Uint8Array(0));
-  watch(parsed, (now) => {
-    if (now.ok) bytes.value = now.bytes;
-  });
-
   const grouped = ref(false);
-  const form = ref(formOf(noCondition));
-  /** The last condition that had no mistake. */
-  const condition = shallowRef(noCondition);
-  watch(
-    () => conditionOf(form.value),
-    (now) => (condition.value = now ?? condition.value),
-  );
 
-  const narrows = computed(
-    () => changes.value !== 'all' || bytes.value.length > 0 || isNarrowing(condition.value),
-  );
+  const narrows = computed(() => changes.value !== 'all' || common.narrows.value);
   /** The filter as the engine takes it. */
   const applied = computed(() => ({
     search: bytes.value,
@@ -111,9 +88,8 @@ export const useWatchFilter = defineStore('watch-filter', () => {
   /** Shows everything again, at once. */
   function clear(): void {
     changes.value = 'all';
-    typed.value = '';
     within.value = 'any';
-    form.value = formOf(noCondition);
+    common.set('', noCondition);
   }
 
   /** The visible watch; empty for none. */
@@ -122,12 +98,9 @@ export const useWatchFilter = defineStore('watch-filter', () => {
     watchId,
     (id) => {
       const stored = v.parse(storedFilter, preferences.get(preferenceOf(id)));
-      setText(stored.typed);
-      bytes.value = parsed.value.ok ? parsed.value.bytes : new Uint8Array(0);
+      common.set(stored.typed, stored.condition);
       within.value = stored.within;
       changes.value = stored.changes;
-      condition.value = stored.condition;
-      form.value = formOf(stored.condition);
     },
     { immediate: true, flush: 'sync' },
   );

@@ -1,16 +1,20 @@
 <script setup lang="ts">
 import { valueTests } from '@shared/contract/watch-rules';
 import { computed } from 'vue';
-import { useConnection } from '../../../connection/current';
-import KeyInput from '../../../connection/KeyInput.vue';
-import { t } from '../../../i18n/text';
-import { choice } from '../../../ui/form/choice';
-import UiField from '../../../ui/form/UiField.vue';
-import UiSelect from '../../../ui/form/UiSelect.vue';
-import UiTextInput from '../../../ui/form/UiTextInput.vue';
+import { useConnection } from '../../connection/current';
+import KeyInput from '../../connection/KeyInput.vue';
+import { t } from '../../i18n/text';
+import { choice } from '../../ui/form/choice';
+import UiField from '../../ui/form/UiField.vue';
+import UiSelect from '../../ui/form/UiSelect.vue';
+import UiTextInput from '../../ui/form/UiTextInput.vue';
 import { compares, type ConditionForm, leaseChoices, mistakesOf } from './condition-form';
 
-/** The fields of a condition, for the filter and for an alert. They edit the form in place. The slot stands beside the lease. */
+/** The fields of a condition, for a filter and for an alert. They edit the form in place. The slot stands beside the lease. */
+const { withoutValue } = defineProps<{
+  /** For rows that have no value. */
+  withoutValue?: boolean;
+}>();
 const form = defineModel<ConditionForm>({ required: true });
 const connection = useConnection();
 const mistakes = computed(() => mistakesOf(form.value));
@@ -36,7 +40,7 @@ const leases = computed(() =>
       :placeholder="t('watch.condition.keyHint')"
     />
   </UiField>
-  <div class="grid grid-cols-3 items-start gap-2">
+  <div v-if="!withoutValue" class="grid grid-cols-3 items-start gap-2">
     <UiField v-slot="field" :label="t('watch.condition.field')" :error="mistakes.field">
       <UiTextInput
         v-bind="field"

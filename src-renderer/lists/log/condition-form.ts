@@ -1,9 +1,9 @@
 import { fromText } from '@shared/bytes';
 import { comparisons, type Condition, MAX_RULE_TEXT } from '@shared/contract/watch-rules';
 import { leaseText, readLeaseId } from '@shared/lease-id';
-import { failureSentence } from '../../../i18n/failure-text';
-import { t } from '../../../i18n/text';
-import { formatNumber } from '../../../words/format';
+import { failureSentence } from '../../i18n/failure-text';
+import { t } from '../../i18n/text';
+import { formatNumber } from '../../words/format';
 
 export const leaseChoices = ['all', 'any', 'none', 'one'] as const;
 
