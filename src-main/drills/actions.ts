@@ -67,13 +67,14 @@ async function* onNodes(
     replace: (node) => clusters.replaceNode(id, node),
   };
   if (verb === 'cut-off' && nodes.length > 1 && rest.length > 0)
-    await clusters.disturb(id, { kind: 'split', groups: [nodes, rest] });
+    await subject.inflict(verb, () => clusters.disturb(id, { kind: 'split', groups: [nodes, rest] }), nodes);
   else {
     for (const [index, node] of nodes.entries()) {
       const isInTurn = index > 0 && (verb === 'restart' || verb === 'replace');
       if (isInTurn && !(await subject.expect('healthy')))
         yield { kind: 'expected', what: 'healthy', isMet: false };
-      await act[verb](node);
+      if (verb === 'start' || verb === 'resume') await act[verb](node);
+      else await subject.inflict(verb, () => act[verb](node), [node]);
     }
   }
   yield { kind: 'did', verb, nodes };
@@ -85,7 +86,7 @@ async function splitInto(count: number, subject: DrillCluster): Promise<void> {
     names.filter((__, index) => Math.floor((index * count) / names.length) === group),
   );
   subject.noteLeader();
-  await subject.clusters.disturb(subject.id, { kind: 'split', groups });
+  await subject.inflict('split', () => subject.clusters.disturb(subject.id, { kind: 'split', groups }));
 }
 
 async function writeOften(times: number, subject: DrillCluster): Promise<void> {
@@ -101,8 +102,10 @@ async function onDatabase(task: DatabaseTask, subject: DrillCluster): Promise<vo
   if (running.length === 0) throw new Failure('DRILL_NO_TARGET', { target: 'survivor' });
   switch (task) {
     case 'fill':
-      return subject.fill();
+      return subject.inflict(task, () => subject.fill());
     case 'compact': {
+      // A cluster that nobody has written to has no history to drop.
+      if ((await presentRevision(client, { signal })) === 1n) await subject.write();
       const revision = await presentRevision(client, { signal });
       // Only the member that is asked waits until its space is free. It does so also when it then refuses a repeated request.
       for (const { clientUrl } of running)

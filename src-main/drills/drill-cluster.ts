@@ -1,11 +1,12 @@
 import type { Expectation, Target } from '@shared/contract/drill-script';
 import type { Cluster } from '@shared/contract/local';
+import type { FaultKind } from '@shared/contract/program-drills';
 import { type ClusterNode, withoutRemoved } from '@shared/contract/nodes';
 import { type Alarm, raisedAlarms, type MembersState } from '@shared/contract/members';
 import { quorumOf } from '@shared/etcd/quorum';
 import { Failure, isFailure } from '../base/failure';
 import { pause } from '../base/live';
-import { put, range } from '../etcd/calls/kv';
+import { createdAt, put, putOperation, range } from '../etcd/calls/kv';
 import { KV } from '../etcd/gen/kv_pb';
 import { asFailure } from '../etcd/failures';
 import type { CallOptions } from '../etcd/client/call-options';
@@ -24,12 +25,24 @@ const TRIES = 5;
 const FILLER_BYTES = 2 ** 18;
 /** What a drill writes and reads itself, beside its workload. */
 const PROBE_KEY = Buffer.from('quorate-drill/probe');
+/** A write that goes through Raft and the quota, but changes no key and no revision, because its condition never holds. */
+const EMPTY_WRITE = { compare: [createdAt(PROBE_KEY, -1n)], success: [putOperation({ key: PROBE_KEY })] };
+
+/** What a drill did to some nodes. It began at `from` and was done at `to`, in milliseconds since 1970. */
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly nodes: readonly string[];
+  readonly from: number;
+  readonly to: number;
+}
 
 /**
  * The cluster of a drill: finds its nodes by role, and checks the drill's expectations. Throws NOT_FOUND once it is
  * deleted, and as `signal` does.
  */
 export class DrillCluster {
+  /** Oldest first. */
+  readonly faults: Fault[] = [];
   #filledBytes = 0;
   /** The processes whose disks were made to fail. */
   readonly #doomed = new Set<number>();
@@ -85,6 +98,14 @@ export class DrillCluster {
   /** Call it before a fault: only a leader that is elected from now on is new. */
   noteLeader(): void {
     this.#ledBefore = this.#members.leader ?? this.#ledBefore;
+  }
+
+  /** Runs `act`, and adds it to `faults`. Without `nodes`, it hits them all. */
+  async inflict(kind: FaultKind, act: () => Promise<unknown>, nodes?: readonly string[]): Promise<void> {
+    const from = Date.now();
+    await act();
+    const hit = nodes ?? withoutRemoved(this.cluster.nodes).map(({ name }) => name);
+    this.faults.push({ kind, nodes: hit, from, to: Date.now() });
   }
 
   /** Whether it comes true in time. That writes are refused must be true at once. */
@@ -193,7 +214,7 @@ export class DrillCluster {
 
   async #anyWrites(nodes: readonly ClusterNode[]): Promise<boolean> {
     const tries = nodes.map(({ clientUrl }) =>
-      succeeds(this.client.callAt(clientUrl, KV.method.put, { key: PROBE_KEY }, this.#briefly)),
+      succeeds(this.client.callAt(clientUrl, KV.method.txn, EMPTY_WRITE, this.#briefly)),
     );
     return (await Promise.all(tries)).some(Boolean);
   }

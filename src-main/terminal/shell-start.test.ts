@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import type { ShellKind } from './shell';
+import type { ShellKind } from '../base/programs/shell';
 import { shellStart } from './shell-start';
 
 let home: string;

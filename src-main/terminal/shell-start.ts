@@ -11,7 +11,7 @@ import {
   zshPrompt,
 } from './prompt';
 import { quote } from './quote';
-import type { Shell } from './shell';
+import type { Shell } from '../base/programs/shell';
 
 /** Characters of a name that a prompt shows, at most. */
 const MAX_NAME_LENGTH = 60;

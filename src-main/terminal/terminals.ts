@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { accessSync, constants } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
-import { homedir, userInfo } from 'node:os';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
@@ -18,6 +17,7 @@ import { assertFolderIsOurs } from '../base/files/own-folder';
 import { type Disposable, DisposableStore } from '../base/lifecycle';
 import { type Live, LiveValue } from '../base/live';
 import type { Log } from '../base/log';
+import { type Shell, userShell } from '../base/programs/shell';
 import { conPty } from './conpty';
 import { shellEnvironment } from './environment';
 import type { GuardedShell } from './guarded-shell';
@@ -25,7 +25,6 @@ import { LiveFile } from './live-file';
 import { linkPrograms } from './programs';
 import type { PtyStart, Size, SpawnPty } from './pty';
 import { sessionOf } from './session';
-import { chooseShell, type Shell } from './shell';
 import { shellStart } from './shell-start';
 import { Terminal } from './terminal';
 
@@ -172,8 +171,7 @@ export class Terminals implements Disposable {
   ): Promise<{ shell: Shell; start: Omit<PtyStart, 'size'> }> {
     const base = this.#options.env ?? process.env;
     const { platform } = process;
-    const shell = chooseShell({ platform, env: base, loginShell: loginShell(), runs });
-    if (!shell) throw new Failure('TERMINAL_UNAVAILABLE', { reason: { kind: 'no-shell' } });
+    const shell = userShell(base);
     assertFolderIsOurs(folder);
     await mkdir(folder, { recursive: true, mode: PRIVATE_FOLDER });
     const atStart = given.env['ETCDCTL_ENDPOINTS'] ?? '';
@@ -225,23 +223,6 @@ export class Terminals implements Disposable {
 }
 
 /** null when the system does not list the user, as in containers. */
-function loginShell(): string | null {
-  try {
-    return userInfo().shell;
-  } catch {
-    return null;
-  }
-}
-
-function runs(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** PATH (spelled in any case on Windows) with `bin` first. */
 function withFirst(
   env: Readonly<Record<string, string>>,

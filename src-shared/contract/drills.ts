@@ -5,6 +5,7 @@ import { databaseTasks, drillScript, drillSize, expectation, nodeVerbs } from '.
 import type { Cluster } from './local';
 import { failureValue } from './base/failures';
 import { count, duration } from './moments';
+import { exitStatus, programOrder, programOutput, programReport } from './program-drills';
 import { verdict } from './workload';
 
 /** Characters of a drill's YAML, at most. */
@@ -125,6 +126,8 @@ const drillRun = v.object({
   nodes: count,
   /** ISO 8601. */
   startedAt: v.string(),
+  /** Set when the user's program takes the place of the workload. `command` is null when a client runs the program. */
+  program: v.optional(v.object({ command: v.nullable(v.string()) })),
   /** The drill's own cluster, its name and its etcd version; null until the cluster exists. */
   cluster: v.nullable(v.object({ id: v.string(), name: v.string(), etcd: v.string() })),
   steps: v.array(v.object({ title: v.string(), say: v.string(), notes: v.array(note) })),
@@ -135,8 +138,11 @@ const drillRun = v.object({
   /** What the latest step expects and has not seen yet. */
   awaits: v.nullable(expectation),
   phase: v.variant('kind', [
-    v.object({ kind: v.picklist(['preparing', 'acting', 'waiting', 'checking']) }),
+    /** `connecting`: the cluster is ready, and the drill waits for the user's program. */
+    v.object({ kind: v.picklist(['preparing', 'connecting', 'acting', 'waiting', 'checking']) }),
     v.object({ kind: v.literal('ended'), report }),
+    /** How a drill of the user's program ends. */
+    v.object({ kind: v.literal('judged'), report: programReport }),
     /** `failure` is null for an error in Quorate. */
     v.object({ kind: v.literal('failed'), failure: v.nullable(failureValue) }),
   ]),
@@ -145,10 +151,14 @@ export type DrillRun = v.InferOutput<typeof drillRun>;
 
 /** Each step has a page, and the page after the last step that was taken is the result. */
 export function latestPage({ step, phase }: DrillRun): number {
-  return step + Number(['checking', 'ended', 'failed'].includes(phase.kind));
+  return step + Number(phase.kind === 'checking' || isOver(phase));
 }
 
-export const reportFormats = ['md', 'json', 'html'] as const;
+export function isOver({ kind }: DrillRun['phase']): boolean {
+  return kind === 'ended' || kind === 'judged' || kind === 'failed';
+}
+
+export const reportFormats = ['md', 'json', 'html', 'junit'] as const;
 export type ReportFormat = (typeof reportFormats)[number];
 
 const yaml = v.pipe(v.string(), v.maxLength(MAX_DRILL_LENGTH));
@@ -161,6 +171,8 @@ const order = v.object({
   etcdPath: v.nullable(v.string()),
   /** Whether each step waits for `next`. */
   isStepwise: v.boolean(),
+  /** Drills the user's program instead of a workload. `nodes` is then the least size: a cluster file may ask for more. */
+  program: v.optional(programOrder),
 });
 export type DrillOrder = v.InferOutput<typeof order>;
 
@@ -179,10 +191,14 @@ export const drills = {
     .input(v.object({ id: v.string(), before: yaml, yaml }))
     .output(v.object({ id: v.string() })),
   remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
-  /** The one drill that runs, or has ended and is not closed. */
+  /** The one drill that runs, or has ended and is not closed. The audience sees no drill of a program. */
   watch: live(v.object({}), v.object({ run: v.nullable(drillRun) })),
-  /** Runs a drill on a new cluster. DRILL_OPEN while another is not closed. */
+  /** Runs a drill on a new cluster. DRILL_OPEN while another is not closed. For a command: TERMINAL_OFF and NO_SUCH_FOLDER. */
   start: procedure.input(order).output(v.void()),
+  /** The latest output of the program that the engine runs for the drill. `isCut`: there was more before it. */
+  output: live(v.object({}), programOutput),
+  /** Tells the drill that the program of a client has ended. */
+  programEnded: procedure.input(v.object({ status: exitStatus })).output(v.void()),
   /** Goes on after that step, if the drill waits there. */
   next: procedure.input(v.object({ after: count })).output(v.void()),
   /** Shows the page before or after the present one, up to `latestPage`. It takes no step and undoes none. */

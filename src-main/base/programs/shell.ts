@@ -1,4 +1,7 @@
+import { accessSync, constants } from 'node:fs';
+import { userInfo } from 'node:os';
 import { basename, win32 } from 'node:path';
+import { Failure } from '../failure';
 
 /** Each kind of shell needs its own way to get start-up commands; `other` gets its environment only. */
 export type ShellKind = 'bash' | 'zsh' | 'fish' | 'sh' | 'powershell' | 'cmd' | 'other';
@@ -31,6 +34,30 @@ export function chooseShell({ platform, env, loginShell, runs }: System): Shell 
   if (!path) return null;
   const name = (platform === 'win32' ? win32.basename(path) : basename(path)).replace(/\.exe$/i, '');
   return { kind: kinds.get(name.toLowerCase()) ?? 'other', path, name };
+}
+
+/** `chooseShell` on this machine. Throws TERMINAL_UNAVAILABLE. */
+export function userShell(env: System['env']): Shell {
+  const shell = chooseShell({ platform: process.platform, env, loginShell: loginShell(), runs });
+  if (!shell) throw new Failure('TERMINAL_UNAVAILABLE', { reason: { kind: 'no-shell' } });
+  return shell;
+}
+
+function loginShell(): string | null {
+  try {
+    return userInfo().shell;
+  } catch {
+    return null;
+  }
+}
+
+function runs(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** The shells of users who may not log in: they start, say so, and end. */

@@ -1,0 +1,70 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { constants } from 'node:os';
+import type { ProgramOutput } from '@shared/contract/program-drills';
+import type { Disposable } from '../../base/lifecycle';
+import { type LiveValue, waitAtMost } from '../../base/live';
+import { signalGroup } from '../../base/programs/process-group';
+import { startProgram } from '../../base/programs/run';
+import { type Shell, userShell } from '../../base/programs/shell';
+import type { Environment } from '../../base/programs/user-environment';
+
+/** So many characters of its output are kept. */
+const MAX_OUTPUT = 50_000;
+/** From SIGTERM to SIGKILL. Milliseconds. */
+const GRACE_MS = 2000;
+/** What a shell reports of a program that it cannot run. */
+const NOT_RUN = 126;
+
+/** A command line in the user's shell. It ends with its children when it is disposed of, or when the app ends in any way. */
+export class ShellProgram implements Disposable {
+  /** Its exit status. Never rejects. */
+  readonly ended: Promise<number>;
+  readonly #child: ChildProcess;
+  /** Resolves when its children have ended, too. */
+  readonly #closed: Promise<unknown>;
+  #isClosed = false;
+
+  /** Throws TERMINAL_UNAVAILABLE. */
+  constructor(command: string, folder: string, environment: Environment, output: LiveValue<ProgramOutput>) {
+    const shell = userShell(environment);
+    const child = startProgram(shell.path, [...flagsOf(shell), command], 'ignore', {
+      environment,
+      folder,
+      isTied: true,
+    });
+    const print = (more: string) => {
+      const text = output.value.text + more;
+      output.value = { text: text.slice(-MAX_OUTPUT), isCut: output.value.isCut || text.length > MAX_OUTPUT };
+    };
+    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', print);
+    this.#child = child;
+    this.#closed = new Promise((resolve) => child.once('close', resolve)).then(() => (this.#isClosed = true));
+    this.ended = new Promise((resolve) => {
+      child.once('exit', (code, signal) => resolve(code ?? 128 + (signal ? constants.signals[signal] : 0)));
+      child.on('error', (error) => {
+        print(error.message);
+        resolve(NOT_RUN);
+      });
+    });
+  }
+
+  async dispose(): Promise<void> {
+    const { pid, stdout, stderr } = this.#child;
+    if (pid === undefined || this.#isClosed) return;
+    if (process.platform === 'win32')
+      spawn('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' }).on('error', () => undefined);
+    signalGroup(pid, 'SIGTERM');
+    await waitAtMost(this.#closed, GRACE_MS);
+    signalGroup(pid, 'SIGKILL');
+    // A process that left the group may still hold the pipes.
+    stdout?.destroy();
+    stderr?.destroy();
+  }
+}
+
+function flagsOf({ kind }: Shell): readonly string[] {
+  if (kind === 'powershell') return ['-NonInteractive', '-Command'];
+  if (kind === 'cmd') return ['/c'];
+  // There, an app gets the user's PATH only from the profile.
+  return process.platform === 'darwin' && kind !== 'other' ? ['-l', '-c'] : ['-c'];
+}
