@@ -161,6 +161,8 @@ export const localFailures = {
   /** The named clusters use that version of etcd. */
   ETCD_IN_USE: v.object({ version: v.string(), clusters: v.array(v.string()) }),
   /** The client is no longer known, or its process could not be found. */
+  /** The relay holds no client ports on Windows, so a drill would see nothing of the user's program. */
+  DRILL_SEES_NO_CLIENTS: v.object({}),
   CLIENT_GONE: v.object({}),
   /** Not a version like 3.6.14. */
   VERSION_INVALID: v.object({ version: v.string() }),
