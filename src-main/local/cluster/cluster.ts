@@ -59,7 +59,7 @@ export class LocalCluster implements Disposable {
       this.watch.forgetAnswers(nodes);
     },
     stop: () => this.#runner.stop(),
-    start: (node) => this.#runner.start([node]),
+    start: (nodes) => this.#runner.start(nodes),
     startAlone: (node) => this.#runner.startAlone(node),
     findEtcd: () => this.#etcd.find(),
     refuseUnstartable: (first) => this.#runner.refuseUnstartable(first),

@@ -27,10 +27,14 @@ const MAX_RAISED = 2n ** 53n;
 /** A file with a higher revision is refused, because a restore could raise it beyond what Quorate accepts. */
 const MAX_RESTORED = 2n ** 61n;
 
-/** Why a snapshot is restored: see `fromSnapshot` and `asClone`. */
+/** Why a snapshot is restored: see `fromSnapshot`, `fromCheckpoint` and `asClone`. */
 type Purpose =
   | { readonly kind: 'restore'; readonly fingerprint: string | undefined }
+  | { readonly kind: 'checkpoint' }
   | { readonly kind: 'clone'; readonly adjust: (first: LocalNode) => Promise<void> };
+
+/** The nodes that begin a new cluster together. */
+type Founders = readonly [LocalNode, ...LocalNode[]];
 
 /** What a recovery needs from its cluster. */
 export interface RecoveryContext {
@@ -51,7 +55,7 @@ export interface RecoveryContext {
   readonly forgetAnswers: (nodes: readonly LocalNode[]) => void;
   /** Stops all nodes. */
   readonly stop: () => Promise<void>;
-  readonly start: (node: LocalNode) => Promise<void>;
+  readonly start: (nodes: readonly LocalNode[]) => Promise<void>;
   /** Starts a node that forgets the other members. */
   readonly startAlone: (node: LocalNode) => Promise<void>;
   /** See `ChosenEtcd.find`. */
@@ -91,7 +95,7 @@ export class Recovery {
       await this.#cluster.refuseUnstartable(node);
       if (await hasQuorum(nodes())) throw new Failure('RECOVERY_NOT_NEEDED', {});
       const tool = await this.#tool();
-      await this.#begin(node, signal, async (aside) => {
+      await this.#begin([node], signal, async (aside) => {
         await copy(asideOf(node, aside), node.dataFolder);
         if (node.awaitsData && (await contentsOf(databaseOf(node.dataFolder))).revision <= 1n)
           throw new Failure('NODE_NO_DATA_YET', { node: node.name });
@@ -107,9 +111,9 @@ export class Recovery {
         const database = databaseOf(node.dataFolder);
         // The user may have put back data from before a restore.
         const revision = this.#raisedTo > 0n ? (await contentsOf(database)).revision : 0n;
-        const made = await this.#make(database, revision, node, tool);
+        await this.#make(database, revision, [node], tool);
         await erase(node.dataFolder);
-        await move(made, node.dataFolder);
+        await move(madeFor(node), node.dataFolder);
       });
     });
   }
@@ -136,6 +140,11 @@ export class Recovery {
     return this.#fromFile(file, { kind: 'restore', fingerprint });
   }
 
+  /** As `fromSnapshot`, but all voters get the data and start together. That is faster, since a join takes etcd 5 s or more. */
+  fromCheckpoint(file: string): Promise<void> {
+    return this.#fromFile(file, { kind: 'checkpoint' });
+  }
+
   /**
    * As `fromSnapshot`, for a new cluster. No client has seen its revisions, so they stay as they are, with their history. `adjust`
    * runs when the first node serves, before the others join.
@@ -152,25 +161,27 @@ export class Recovery {
     // A node that is down may not be able to start.
     const first = voters.find(({ lives }) => lives) ?? voters[0] ?? nodes()[0];
     if (!first) return;
+    const members = voters.filter((node) => node !== first && !node.record.joins && !node.record.isRemoved);
+    const founders: Founders = purpose.kind === 'checkpoint' ? [first, ...members] : [first];
     await during('starting', async (signal) => {
       await this.#refuseAtOnce(file);
       refuseGoneCluster(dirname(first.folder));
       const seen = { file, fingerprint: fingerprint ?? (await fingerprintOf(file)) };
       const own = snapshotCopyIn(dirname(first.folder));
-      const made = await withCopy(seen, own, signal, async () => {
+      await withCopy(seen, own, signal, async () => {
         const tool = await this.#tool(signal);
         const { revision } = await this.#checked(own, signal);
-        return this.#make(own, purpose.kind === 'clone' ? null : revision, first, tool);
+        await this.#make(own, purpose.kind === 'clone' ? null : revision, founders, tool);
       }).catch((cause: unknown) => {
         throw signal.aborted ? new Failure('CANCELLED', { action: 'restore' }, { cause }) : cause;
       });
       try {
-        await this.#cluster.refuseUnstartable(first);
+        for (const node of founders) await this.#cluster.refuseUnstartable(node);
         await this.#begin(
-          first,
+          founders,
           signal,
           async () => {
-            await move(made, first.dataFolder);
+            for (const node of founders) await move(madeFor(node), node.dataFolder);
             // The snapshot may have authentication off.
             if (record().security === 'password') await note({ awaitsAuth: true });
           },
@@ -178,10 +189,11 @@ export class Recovery {
         );
       } catch (error) {
         // The snapshot was damaged, not the node's old data.
-        if (isFailure(error) && error.code === 'RECOVERY_UNDONE') first.forgetTrouble('data-corrupt');
+        if (isFailure(error) && error.code === 'RECOVERY_UNDONE')
+          for (const node of founders) node.forgetTrouble('data-corrupt');
         throw error;
       } finally {
-        await erase(made);
+        await eraseMade(founders);
       }
     });
   }
@@ -238,42 +250,45 @@ export class Recovery {
     return SnapshotTool.beside(await this.#cluster.findEtcd(), signal);
   }
 
-  /** Makes the data of a node that begins a new cluster, from a file at `revision`. With null, its revisions are not raised. Returns its folder, which is beside the node's own. */
-  async #make(
-    file: string,
-    revision: bigint | null,
-    { record, folder, dataFolder }: LocalNode,
-    tool: SnapshotTool,
-  ): Promise<string> {
-    refuseGoneCluster(dirname(folder));
+  /** Makes the founders' data (see `madeFor`) from a file at `revision`. With null, its revisions are not raised. */
+  async #make(file: string, revision: bigint | null, founders: Founders, tool: SnapshotTool): Promise<void> {
+    refuseGoneCluster(dirname(founders[0].folder));
     const lag = (from: bigint) => (this.#raisedTo > from ? this.#raisedTo - from : 0n);
     const behind = revision === null ? null : lag(revision);
-    const made = unfinishedOf(dataFolder);
-    await erase(made);
+    const token = `quorate-${this.#cluster.record().id}-${randomUUID()}`;
+    await eraseMade(founders);
     try {
-      const token = `quorate-${this.#cluster.record().id}-${randomUUID()}`;
-      const begins = await tool.restore(file, { node: record, token, dataFolder: made, behind });
-      if (begins > this.#raisedTo && begins < MAX_RAISED)
-        await this.#cluster.note({ raisedTo: String(begins) });
+      for (const node of founders) {
+        const peers = founders.filter((other) => other !== node).map(({ record }) => record);
+        const begins = await tool.restore(file, {
+          node: node.record,
+          peers,
+          token,
+          dataFolder: madeFor(node),
+          behind,
+        });
+        if (begins > this.#raisedTo && begins < MAX_RAISED)
+          await this.#cluster.note({ raisedTo: String(begins) });
+      }
     } catch (error) {
-      await erase(made);
+      await eraseMade(founders);
       throw error;
     }
-    return made;
   }
 
   /**
-   * `prepare` makes the data of the first node; what it had before lies aside then. `signal` ends only the wait for the others.
+   * `prepare` puts the founders' data in place; what they had before lies aside then. `signal` ends only the wait for the others.
    * Throws RECOVERED_ALONE, RECOVERED_IN_PART and RECOVERY_STOPPED.
    */
   async #begin(
-    first: LocalNode,
+    founders: Founders,
     signal: AbortSignal,
     prepare: (aside: string) => Promise<void>,
     adjust?: (first: LocalNode) => Promise<void>,
   ): Promise<void> {
     const { forgetAnswers, nodes, note, roleOf, start, stop } = this.#cluster;
-    const others = nodes().filter((node) => node !== first);
+    const [first] = founders;
+    const others = nodes().filter((node) => !founders.includes(node));
     const roles = others.map(roleOf);
     const joined = nodes().map((node) => [node, node.record.joins ?? null] as const);
     const aside = unusedStamp(nodes());
@@ -283,9 +298,9 @@ export class Recovery {
       await stop();
       for (const node of nodes()) await putAside(node, aside);
       await prepare(aside);
-      forgetAnswers([first]);
-      await start(first);
-      await served(first);
+      forgetAnswers(founders);
+      await start(founders);
+      for (const node of founders) await served(node);
       await adjust?.(first);
       // All of it is saved at once: a node that is not to join could begin a cluster of its own.
       first.notes.joinAs(null);
@@ -295,14 +310,14 @@ export class Recovery {
       await note({ aside: undefined });
     } catch (error) {
       for (const [node, role] of joined) node.notes.joinAs(role);
-      await this.#putBack(aside, [first]);
+      await this.#putBack(aside, founders);
       throw error;
     }
     forgetAnswers(others);
     // A copy of before belongs to another cluster now: no member would talk to a node that starts with it.
     for (const node of nodes()) node.notes.noteCopy(undefined);
     for (const node of nodes()) await forgetEmpty(node, aside);
-    await joinInTurn(others, nodes(), start, signal).catch((error: unknown) => {
+    await joinInTurn(others, nodes(), (node) => start([node]), signal).catch((error: unknown) => {
       if (!isFailure(error)) throw error;
       // By itself, the failure would read as if nothing had changed.
       const code = error.code === 'MEMBERS_NEED_USER' ? 'RECOVERED_ALONE' : 'RECOVERED_IN_PART';
@@ -320,6 +335,15 @@ export class Recovery {
     for (const node of nodes()) await takeBack(node, aside);
     await note({ aside: undefined, recoveryUndone: true });
   }
+}
+
+/** The folder beside a node's data in which its new data is made. */
+function madeFor({ dataFolder }: LocalNode): string {
+  return unfinishedOf(dataFolder);
+}
+
+async function eraseMade(founders: Founders): Promise<void> {
+  for (const node of founders) await erase(madeFor(node));
 }
 
 /** Waits until a started node serves. Throws DISK_FULL or RECOVERY_UNDONE when it does not; `#begin` then undoes all. */

@@ -25,6 +25,8 @@ const BUMP = 1_000_000_000n;
 /** The identity of a restored member. */
 interface Restored {
   readonly node: NodeRecord;
+  /** The other members, which are restored with the same token. */
+  readonly peers?: readonly NodeRecord[];
   /** A cluster with another token has another ID, so that members of before can never take part in it. */
   readonly token: string;
   readonly dataFolder: string;
@@ -69,11 +71,12 @@ export class SnapshotTool {
   }
 
   /**
-   * Makes the data of a member that is alone in a new cluster, and returns the revision at which its history begins.
+   * Makes the data of a member of a new cluster, and returns the revision at which its history begins.
    * `dataFolder` must not exist. Throws SNAPSHOT_UNUSABLE, DISK_FULL, and RESTORE_TOOL_UNUSABLE for a tool that another
    * user could replace.
    */
-  async restore(file: string, { node, token, dataFolder, behind }: Restored): Promise<bigint> {
+  async restore(file: string, { node, peers = [], token, dataFolder, behind }: Restored): Promise<bigint> {
+    const members = [node, ...peers].map((each) => `${each.name}=${peerUrl(each)}`);
     const { size } = await withFileFailures(file, 'read', () => stat(file));
     await run(
       this.program,
@@ -81,7 +84,7 @@ export class SnapshotTool {
       `--name=${node.name}`,
       `--data-dir=${dataFolder}`,
       `--initial-advertise-peer-urls=${peerUrl(node)}`,
-      `--initial-cluster=${node.name}=${peerUrl(node)}`,
+      `--initial-cluster=${members.join()}`,
       `--initial-cluster-token=${token}`,
       ...(hasChecksum(size) ? [] : ['--skip-hash-check']),
       ...(this.raises && behind !== null ? [`--bump-revision=${BUMP + behind}`, '--mark-compacted'] : []),
@@ -92,7 +95,10 @@ export class SnapshotTool {
     });
     const database = databaseOf(dataFolder);
     // The node would dial any member that is left from the file, and accept its writes. 3.4 neither reads nor clears this list.
-    if (compareMinors(this.program.version, '3.5') >= 0 && hasMoreEntries(database, 'members', 1))
+    if (
+      compareMinors(this.program.version, '3.5') >= 0 &&
+      hasMoreEntries(database, 'members', members.length)
+    )
       throw new Failure('SNAPSHOT_UNUSABLE', { path: file, reason: null });
     return readBolt(database, 'meta', 'scheduledCompactRev')?.readBigUInt64BE(0) ?? 0n;
   }

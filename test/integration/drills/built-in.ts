@@ -48,13 +48,13 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
       withServices(etcd, async (services) => {
         const script = await scriptOf(id);
         const { drill, report, notes, timeline, cluster } = await runDrill(services, script, nodes);
-        expect(report.outcome, drill.report('md') ?? '').toBe('held');
-        expect(drill.report('md')).not.toMatch(/undefined|null|[{}]/);
+        const text = (await drill.report('md')) ?? '';
+        expect(report.outcome, text).toBe('held');
+        expect(text).not.toMatch(/undefined|null|[{}]/);
         const facts = timeline.stories.flatMap(({ parts }) => parts.map(({ fact }) => fact));
         const isOffScript = id === 'rolling-restart' && isReplacedBeforeItsStop(cluster);
         const wanted = isOffScript ? [{ term: electionsIn(cluster)[1]?.term }] : (told[id] ?? []);
-        for (const fact of wanted)
-          expect(facts, drill.report('md') ?? '').toContainEqual(expect.objectContaining(fact));
+        for (const fact of wanted) expect(facts, text).toContainEqual(expect.objectContaining(fact));
         for (const kind of shown[id] ?? [])
           expect(timeline.moments.map(({ what }) => what.kind)).toContain(kind);
         for (const { database } of script.steps.flatMap((step) => step.do))
