@@ -49,6 +49,8 @@ export default defineConfig({
           'install-etcd': resolve('src-main/serve/install-etcd.ts'),
           cli: resolve('src-cli/main.ts'),
           background: resolve('src-main/background/main.ts'),
+          throwaway: resolve('src-main/throwaway/main.ts'),
+          library: resolve('src-cli/library/start-cluster.ts'),
         },
         external: ['electron', '@lydell/node-pty', ...SPEED_UPS, GRPC_SERVER_PART],
         output: {

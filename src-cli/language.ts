@@ -4,11 +4,12 @@ import { type Language, languageNamed } from '@shared/language';
 import { dataFolderPath } from '../src-main/base/files/data-folder-path';
 import { languageOfVariable, systemLanguage } from '../src-main/base/host/system-language';
 import { keepEnglish, speak as speakAsHost } from '../src-main/base/texts';
+import { asksForJson } from './frame/json-flag';
 import { speak } from './texts/index';
 
 /** Loads the language of QUORATE_LANG, else of the settings, else of the system. With `--json`, all stays English. */
 export async function chooseLanguage(args: readonly string[]): Promise<void> {
-  if (args.includes('--json')) {
+  if (asksForJson(args)) {
     keepEnglish();
     return;
   }

@@ -62,17 +62,22 @@ function formerLeader(away: readonly NodeView[], { health }: MembersReport): Nod
 }
 
 /** The groups of a split. Each of `typed` lists the nodes of a group with commas, and the other nodes form one more. */
-export function chooseGroups(cluster: Cluster, report: MembersReport, typed: readonly string[]): string[][] {
+export function chooseGroups(
+  cluster: Cluster,
+  report: MembersReport,
+  typed: readonly string[],
+  advice = fault.groupsNext,
+): string[][] {
   if (typed.length === 0) return halvesOf(namesOf(cluster.nodes));
   const groups = typed.map((group) =>
     group.split(',').map((target) => chooseNode(cluster, report, target).name),
   );
   const chosen = groups.flat();
   const twice = chosen.find((name, index) => chosen.indexOf(name) < index);
-  if (twice !== undefined) throw new CommandError('USAGE', fault.twice(twice), fault.groupsNext);
+  if (twice !== undefined) throw new CommandError('USAGE', fault.twice(twice), advice);
   const rest = namesOf(cluster.nodes).filter((name) => !chosen.includes(name));
   if (rest.length > 0) return [...groups, rest];
-  if (groups.length === 1) throw new CommandError('USAGE', fault.oneGroup, fault.groupsNext);
+  if (groups.length === 1) throw new CommandError('USAGE', fault.oneGroup, advice);
   return groups;
 }
 

@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { Command, OptionValues } from 'commander';
 import { DisposableStore } from '../../src-main/base/lifecycle';
-import { EngineUnavailable } from '../../src-main/control/unavailable';
-import { CommandError, COULD_NOT_RUN, FINE, INTERRUPTED } from './exit';
+import { anyProblem } from './any-problem';
+import { COULD_NOT_RUN, FINE, INTERRUPTED } from './exit';
 import { Output } from './output';
 
 /** What a command gets. */
@@ -39,11 +39,7 @@ export function onDemand<Options>(load: () => Promise<Run<Options>>): (this: Com
 }
 
 async function report(error: unknown, output: Output): Promise<number> {
-  if (error instanceof CommandError)
-    output.problem({ code: error.code, message: error.message, next: error.next });
-  else if (error instanceof EngineUnavailable)
-    output.problem({ code: 'ENGINE_UNAVAILABLE', message: error.message, next: '' });
-  else output.problem((await import('./problem')).problemOf(error));
+  output.problem(await anyProblem(error));
   return COULD_NOT_RUN;
 }
 

@@ -2,6 +2,7 @@ import { textWidth } from '@shared/text-width';
 import { Command, CommanderError } from 'commander';
 import { texts } from '../texts/index';
 import { COULD_NOT_RUN, FINE } from './exit';
+import { asksForJson } from './json-flag';
 import { Output } from './output';
 
 /** A program whose commands inherit how help is asked for, and how a wrong command line ends. */
@@ -42,7 +43,7 @@ export async function parse(program: Command, args: readonly string[]): Promise<
     const message = inOwnWords(error.message.replace(/^error: /, '')).replace(/^./, (first) =>
       first.toUpperCase(),
     );
-    new Output(args.includes('--json')).problem({
+    new Output(asksForJson(args)).problem({
       code: 'USAGE',
       message,
       next: texts.program.seeHelp(path),

@@ -6,6 +6,7 @@ import { type Confirmable, confirmationHeader } from '@shared/contract/base/writ
 import type { contract } from '@shared/contract/contract';
 import { version } from '../../package.json';
 import { dataFolderPath } from '../base/files/data-folder-path';
+import { RUN_VARIABLE } from '../base/programs/run-variable';
 import { texts } from '../base/texts';
 import { wire } from '../rpc/wire';
 import { askToHandOver, dialHost, type HostConnection } from './dial';
@@ -17,7 +18,7 @@ import { EngineUnavailable } from './unavailable';
 export type EngineClient = ContractRouterClient<typeof contract, Confirmable>;
 
 export interface ClientOptions {
-  /** The user's data folder by default. */
+  /** By default the user's data folder, or under `quorate run` that of its cluster. */
   readonly dataFolder?: string;
   /** The `out` folder, which has the background host. */
   readonly build?: string;
@@ -56,19 +57,28 @@ export async function followEngine<T>(
   }
 }
 
-/** Null when the engine went away before `work` was done. */
-async function attempt<T>(socket: MessageSocket, work: (engine: EngineClient) => Promise<T>) {
-  // oRPC would wait for ever for the answer to a call that starts after the close.
-  const refuseWhenClosed = <R>({ next }: { next: () => Promise<R> }) =>
-    socket.isOpen ? next() : Promise.reject(new EngineUnavailable(texts.control.lost));
+/** The engine at the other end of `socket`. Once that has closed, calls throw `EngineUnavailable` with the text `lost`. */
+export function clientOn(socket: MessageSocket, lost: string): EngineClient {
+  const refuseWhenClosed = async <R>({ next }: { next: () => Promise<R> }) => {
+    // oRPC would wait for ever for the answer to a call that starts after the close.
+    if (!socket.isOpen) throw new EngineUnavailable(lost);
+    return next().catch((error: unknown) => {
+      throw socket.isOpen || error instanceof ORPCError ? error : new EngineUnavailable(lost);
+    });
+  };
   const link = new RPCLink<Confirmable>({
     ...wire,
     port: socket,
     headers: ({ context }) => confirmationHeader(context),
     interceptors: [refuseWhenClosed],
   });
+  return createORPCClient(link);
+}
+
+/** Null when the engine went away before `work` was done. */
+async function attempt<T>(socket: MessageSocket, work: (engine: EngineClient) => Promise<T>) {
   try {
-    return { result: await work(createORPCClient(link)) };
+    return { result: await work(clientOn(socket, texts.control.lost)) };
   } catch (error) {
     if (socket.isOpen || error instanceof ORPCError) throw error;
     return null;
@@ -79,7 +89,11 @@ async function attempt<T>(socket: MessageSocket, work: (engine: EngineClient) =>
 
 /** The contract can differ between versions. A background host of another version is replaced, if `mayReplace`. */
 async function connectToOwnVersion(role: Role, options: ClientOptions, mayReplace: boolean) {
-  const { dataFolder = dataFolderPath(), build = join(__dirname, '..'), waitMs = WAIT_MS } = options;
+  const {
+    dataFolder = process.env[RUN_VARIABLE] || dataFolderPath(),
+    build = join(__dirname, '..'),
+    waitMs = WAIT_MS,
+  } = options;
   const deadline = AbortSignal.timeout(waitMs);
   const connect = async (): Promise<HostConnection> =>
     (await dialHost(dataFolder, role, deadline)) ??

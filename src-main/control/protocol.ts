@@ -73,6 +73,11 @@ export class MessageSocket {
     if (this.#socket.writableNeedDrain) await new Promise((resolve) => this.#socket.write('', resolve));
   }
 
+  /** Lets this process end while the connection is open. */
+  unref(): void {
+    this.#socket.unref();
+  }
+
   close(): void {
     this.#socket.destroy();
   }

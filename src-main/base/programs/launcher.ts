@@ -5,13 +5,15 @@ import type { HelperName } from './helper-entries';
 import { isolatedStdio } from './isolated-stdio';
 import { type RunOptions, runProgram } from './run';
 
-/** A helper, or the host that runs the engine for the command line. */
-type ProgramName = HelperName | 'background';
+/** A helper, or a host that runs the engine for the command line. */
+type ProgramName = HelperName | 'background' | 'throwaway';
 
 export interface ProcessOptions {
   readonly args?: readonly string[];
   /** Its first descriptors. It inherits no others. Messages over `'ipc'` are structured clones. */
   readonly stdio?: readonly (IOType | 'ipc' | number)[];
+  /** Changes to this process's environment. `undefined` removes a variable. */
+  readonly env?: NodeJS.ProcessEnv;
 }
 
 const NO_STDIO = ['ignore', 'ignore', 'ignore'] as const;
@@ -30,7 +32,8 @@ export class Launcher {
 
   /** The built file of a program. */
   script(name: ProgramName): string {
-    return join(this.#build, name === 'background' ? 'main' : 'helpers', `${name}.js`);
+    const isHost = name === 'background' || name === 'throwaway';
+    return join(this.#build, isHost ? 'main' : 'helpers', `${name}.js`);
   }
 
   thread(name: HelperName, resourceLimits?: ResourceLimits): Worker {
@@ -65,11 +68,11 @@ export class Launcher {
 
   #spawn(
     name: ProgramName,
-    { args = [], stdio = NO_STDIO }: ProcessOptions,
+    { args = [], stdio = NO_STDIO, env }: ProcessOptions,
     more?: { readonly detached: true; readonly cwd: string },
   ): ChildProcess {
     return spawn(process.execPath, [this.script(name), ...args], {
-      env: asNode(),
+      env: { ...asNode(), ...env },
       serialization: 'advanced',
       stdio: isolatedStdio(...stdio),
       windowsHide: true,

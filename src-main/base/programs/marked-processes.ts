@@ -1,0 +1,98 @@
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { RUN_VARIABLE } from './run-variable';
+
+export interface MarkedProcess {
+  readonly pid: number;
+  readonly parent: number;
+  /** Whether it has ended, and only waits for its parent to notice. */
+  readonly isZombie: boolean;
+  /** `other` is for another run, which ends its processes by itself. */
+  readonly mark: 'own' | 'other' | 'none';
+}
+
+/** A process that waits for a disk or a network drive cannot be killed meanwhile. Milliseconds. */
+const GIVE_UP_MS = 5000;
+
+/**
+ * Kills the processes with the mark of `folder`, the process `command`, and their descendants, and waits until they are gone. Spares
+ * this process. Windows shows no environment of another process, so there it reaches only the tree of `command`.
+ */
+export async function killMarked(folder: string, command: number | null): Promise<void> {
+  if (process.platform === 'win32') {
+    if (command !== null) spawnSync('taskkill', ['/T', '/F', '/PID', String(command)], { windowsHide: true });
+    return;
+  }
+  const list = process.platform === 'linux' ? listInProc : listByPs;
+  const deadline = performance.now() + GIVE_UP_MS;
+  let left = command === null ? [] : [command];
+  // A process can start another one between the look and the kill.
+  while (performance.now() < deadline) {
+    left = toKill(list(folder), left, process.pid).filter(kill);
+    if (left.length === 0) return;
+    await sleep(1);
+  }
+}
+
+/** The PIDs of the marked and the `known` processes, with their descendants. A zombie counts only if `self` has yet to reap it. */
+export function toKill(all: readonly MarkedProcess[], known: readonly number[], self: number): number[] {
+  const others = all.filter(({ pid, parent, isZombie }) => pid !== self && (!isZombie || parent === self));
+  const found = new Set(others.filter(({ pid, mark }) => mark === 'own' || known.includes(pid)));
+  // The loop also visits what it adds.
+  for (const { pid } of found)
+    for (const child of others) if (child.parent === pid && child.mark === 'none') found.add(child);
+  return [...found].map(({ pid }) => pid);
+}
+
+/** False for a process that is gone, or another user's. */
+function kill(pid: number): boolean {
+  try {
+    return process.kill(pid, 'SIGKILL');
+  } catch {
+    return false;
+  }
+}
+
+/** `environment` has `separator` before and after each variable. */
+function markIn(environment: string, separator: string, folder: string): MarkedProcess['mark'] {
+  const name = `${separator}${RUN_VARIABLE}=`;
+  if (environment.includes(`${name}${folder}${separator}`)) return 'own';
+  return environment.includes(name) ? 'other' : 'none';
+}
+
+function listInProc(folder: string): MarkedProcess[] {
+  return readdirSync('/proc')
+    .filter((name) => /^\d+$/.test(name))
+    .map((pid) => {
+      const stat = textOf(`/proc/${pid}/stat`);
+      // The name before these fields can hold any character.
+      const [state, parent] = stat.slice(stat.lastIndexOf(')') + 2).split(' ', 2);
+      const mark = markIn(`\0${textOf(`/proc/${pid}/environ`)}`, '\0', folder);
+      return { pid: Number(pid), parent: Number(parent), isZombie: state === 'Z', mark };
+    });
+}
+
+/** Empty for a process that is gone, or another user's. */
+function textOf(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+/** As on macOS, where -E adds the environment to the command. `ps` gets no variables, or it would find itself. */
+function listByPs(folder: string): MarkedProcess[] {
+  const { stdout } = spawnSync('/bin/ps', ['-xEww', '-o', 'pid=,ppid=,stat=,command='], {
+    env: { LC_CTYPE: 'UTF-8' },
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
+  return [...stdout.matchAll(/^ *(\d+) +(\d+) +(\S)(.*)$/gm)].map(([, pid, parent, state, rest = '']) => ({
+    pid: Number(pid),
+    parent: Number(parent),
+    isZombie: state === 'Z',
+    mark: markIn(`${rest} `, ' ', folder),
+  }));
+}
