@@ -6,7 +6,7 @@
 /** The engine's areas: what a user would call a capability. */
 const AREAS =
   'app|settings|toolchain|local|connections|guards|access|members|storage|usage|backups|snapshots|metrics|doctor|logs|raft|keys|sources|changes|history|txn|values|watch|leases|etcdctl|terminal|workload|timeline|patterns|drills|clients|cluster-files|checkpoints|snippets|jobs';
-const HOSTS = 'desktop|serve|background';
+const HOSTS = 'desktop|serve|background|throwaway';
 /** What the hosts share: their start, and the control socket. */
 const HOSTING = 'hosting|control';
 /** The commands that run an engine, or a part of one, in their own process. */

@@ -7,6 +7,7 @@ import { addExplain } from './explain/definition';
 import { newProgram, parse } from './frame/parse';
 import { addKeyCommands } from './keys/definitions';
 import { addOpen } from './open/definition';
+import { addRun } from './run/definition';
 import { addServe } from './serve/definition';
 import { addSnapshot } from './snapshot/definition';
 import { addStorageCommands } from './storage/definitions';
@@ -36,6 +37,7 @@ export function runProgram(args: readonly string[]): Promise<number> {
   addSnapshot(program);
   addStorageCommands(program);
   program.commandsGroup(texts.groups.failures);
+  addRun(program);
   addDrill(program);
   addExplain(program);
   program.commandsGroup(texts.groups.shell);

@@ -3,6 +3,7 @@ import { clusters } from './en-clusters';
 import { drill } from './en-drill';
 import { guards } from './en-guards';
 import { open, serve } from './en-hosts';
+import { run } from './en-run';
 import { snapshot } from './en-snapshot';
 import { storage } from './en-storage';
 import { doctor } from './en-doctor';
@@ -19,6 +20,7 @@ export const en = {
   guards,
   keys,
   open,
+  run,
   serve,
   doctor,
   snapshot,

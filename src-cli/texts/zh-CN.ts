@@ -7,6 +7,7 @@ import { drill } from './zh-CN-drill';
 import { guards } from './zh-CN-guards';
 import { open, serve } from './zh-CN-hosts';
 import { keys } from './zh-CN-keys';
+import { run } from './zh-CN-run';
 import { snapshot } from './zh-CN-snapshot';
 import { storage } from './zh-CN-storage';
 
@@ -42,6 +43,7 @@ export const zhCN = {
   guards,
   keys,
   open,
+  run,
   serve,
   doctor,
   snapshot,
