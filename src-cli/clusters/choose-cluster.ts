@@ -6,8 +6,9 @@ import type { Invocation } from '../frame/action';
 import { CommandError } from '../frame/exit';
 import { texts } from '../texts/index';
 import { clustersOf, current } from './live';
+import { type Project, projectHere } from './project';
 
-const { choose } = texts.clusters;
+const { choose, file } = texts.clusters;
 
 export interface ClusterOptions {
   readonly name?: string;
@@ -33,19 +34,26 @@ export function clusterOfShell(all: readonly Cluster[], env: NodeJS.ProcessEnv):
 }
 
 /**
- * The cluster with that name. Without a name, it is the shell's. Otherwise it is the only one that runs, or the only one
- * of all while none runs.
+ * The cluster with that name. Without a name, it is the shell's, and then the project's. Outside a project it is the only
+ * one that runs, or the only one of all while none runs.
  */
 export function chooseCluster(
   all: readonly Cluster[],
   name: string | undefined,
   env: NodeJS.ProcessEnv = process.env,
+  project: Project | null = null,
 ): Cluster {
   const next = all.length > 0 ? choose.choices(namesOf(all)) : choose.noneNext;
   if (name !== undefined) {
     const found = named(all, name);
     if (!found) throw new CommandError('NO_CLUSTER', choose.unknown(name), next);
     return found;
+  }
+  if (project && !clusterOfShell(all, env)) {
+    // The only other cluster may be another project's.
+    if (project.cluster === undefined)
+      throw new CommandError('NO_CLUSTER', file.notBuilt(project.path), file.notBuiltNext);
+    return chooseCluster(all, project.cluster);
   }
   if (all.length === 0) throw new CommandError('NO_CLUSTER', choose.none, next);
   const candidates = all.some(isRunning) ? all.filter(isRunning) : all;
@@ -65,7 +73,10 @@ export async function findCluster(
   { options: { name }, output, signal }: Invocation<ClusterOptions>,
 ): Promise<Cluster> {
   const { clusters } = await current(clustersOf(engine), signal);
-  const cluster = chooseCluster(clusters, name);
+  const project = await projectHere(engine);
+  const cluster = chooseCluster(clusters, name, process.env, project);
+  if (name === undefined && project?.cluster !== undefined && project.cluster !== cluster.name)
+    output.note(file.theShells(cluster.name));
   if (name === undefined && otherEndpoints(clusters, process.env))
     output.note(choose.notTheShells(cluster.name));
   return cluster;

@@ -8,6 +8,7 @@ import { texts } from '../texts/index';
 import { chooseCluster, clusterAt, named, namesOf } from './choose-cluster';
 import type { Flags } from './connection-flags';
 import type { ConnectionOptions } from './connection-options';
+import type { Project } from './project';
 import { endpointsOf } from './summary';
 
 const { choose } = texts.clusters;
@@ -34,6 +35,7 @@ export interface Choice {
 export interface Known {
   readonly clusters: readonly Cluster[];
   readonly connections: readonly RemoteConnection[];
+  readonly project?: Project | null;
 }
 
 /**
@@ -41,7 +43,7 @@ export interface Known {
  * Quorate knows get what it knows: a local cluster's processes and stories, or a connection's saved password.
  */
 export function chooseConnection(
-  { clusters, connections }: Known,
+  { clusters, connections, project }: Known,
   options: ConnectionOptions,
   flags: Flags,
   env: NodeJS.ProcessEnv,
@@ -56,7 +58,7 @@ export function chooseConnection(
     const next = names.length > 0 ? choose.choices(names) : choose.noConnectionNext;
     throw new CommandError('NO_CLUSTER', choose.unknownConnection(options.connection), next);
   }
-  if (endpoints === null) return ofLocal(chooseCluster(clusters, options.name, env), flags);
+  if (endpoints === null) return ofLocal(chooseCluster(clusters, options.name, env, project), flags);
   // Behind a route, the same address is another machine.
   const cluster = route.kind === 'direct' && clusterAt(clusters, endpoints);
   if (cluster) return ofLocal(cluster, flags);

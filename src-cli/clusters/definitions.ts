@@ -21,6 +21,8 @@ export function addClusterCommands(program: Command): void {
     .option('--nodes <count>', help.upNodes(DEFAULT_SIZE), wholeNumber)
     .option('--etcd <version>', help.upEtcd)
     .addOption(new Option('--security <kind>', help.upSecurity).choices(clusterSecurities))
+    .option('-f, --file <path>', help.upFile)
+    .option('--reset', help.upReset)
     .action(onDemand(async () => (await import('./up')).up));
   addRoutedConnectionOptions(local('status', help.status)).action(
     onDemand(async () => (await import('./status')).status),

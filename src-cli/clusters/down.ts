@@ -10,8 +10,9 @@ import {
   refuseLastCopies,
 } from './choose-cluster';
 import { clustersOf, current } from './live';
+import { projectHere } from './project';
 
-const words = texts.clusters.down;
+const { down: words, file } = texts.clusters;
 
 interface Options extends ClusterOptions {
   readonly delete?: boolean;
@@ -21,11 +22,17 @@ interface Options extends ClusterOptions {
 export const down: Run<Options> = ({ options, output, signal }) =>
   withEngine(async (engine) => {
     const { clusters } = await current(clustersOf(engine), signal);
-    const cluster = chooseCluster(clusters, options.name);
+    const project = await projectHere(engine);
+    const cluster = chooseCluster(clusters, options.name, process.env, project);
     const { id, name } = cluster;
     // The shell's cluster may be one that was just deleted.
     if (options.delete && options.name === undefined && otherEndpoints(clusters, process.env))
       throw new CommandError('SEVERAL_CLUSTERS', words.notTheShells(name), words.nameIt(name));
+    if (options.name === undefined && project && project.cluster !== name) {
+      if (options.delete)
+        throw new CommandError('SEVERAL_CLUSTERS', file.notTheFiles(name), words.nameIt(name));
+      output.note(file.theShells(name));
+    }
     output.progress(words.stopping(name));
     if (options.delete) {
       const linked = await engine.local.linkedFolders({ cluster: id });

@@ -27,13 +27,14 @@ export const env: Run<Options> = async (invocation) => {
     const known = await knownTo(engine, signal);
     // The variables are what this command replaces, so they do not keep a shell from a cluster that has started since.
     const running = known.clusters.filter(isRunning);
-    const isLocal = options.endpoints === undefined && running.length > 0;
+    const hasOwn = known.project?.cluster !== undefined;
+    const isLocal = options.endpoints === undefined && (running.length > 0 || hasOwn);
     const flags = readFlags(options, isLocal ? {} : process.env);
     const choice = chooseConnection(
       known,
       options,
       flags,
-      clusterOfShell(running, process.env) ? process.env : {},
+      !hasOwn && clusterOfShell(running, process.env) ? process.env : {},
     );
     if (choice.cluster) refuseStopped(choice.cluster);
     const connection = await connect(engine, choice);

@@ -6,7 +6,6 @@ import {
   MAX_NAME_LENGTH,
   MAX_NODES,
 } from '@shared/contract/local';
-import type { ClusterSecurity } from '@shared/contract/local-security';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { DEFAULT_SIZE } from '@shared/local/defaults';
 import { isAlive } from '@shared/local/running';
@@ -17,12 +16,13 @@ import type { Invocation, Run } from '../frame/action';
 import { CommandError, COULD_NOT_RUN, FINDING, FINE } from '../frame/exit';
 import { problemOf } from '../frame/problem';
 import { texts } from '../texts/index';
-import { type ClusterOptions, named } from './choose-cluster';
+import { named } from './choose-cluster';
 import { obtainEtcd, runsEtcd } from './choose-etcd';
 import { clustersOf, current, until } from './live';
 import { type Observed, settle } from './settle';
 import { failedNodes, storyOf } from './story';
 import { endpointsOf, hasQuorum, summaryOf } from './summary';
+import { upFromFile, type UpOptions } from './up-from-file';
 import { DEFAULT_NAME } from './words';
 
 const words = texts.clusters.up;
@@ -31,20 +31,17 @@ const AUTH_MS = 30_000;
 /** The engine has the list of clusters at hand. Milliseconds. */
 const LOOK_MS = 2000;
 
-interface Options extends ClusterOptions {
-  readonly nodes?: number;
-  readonly etcd?: string;
-  readonly security?: ClusterSecurity;
-}
-
-export const up: Run<Options> = async (invocation) => {
+export const up: Run<UpOptions> = async (invocation) => {
   const { options, output } = invocation;
-  const { name = DEFAULT_NAME, nodes = DEFAULT_SIZE } = options;
+  const { name: typed = DEFAULT_NAME, nodes = DEFAULT_SIZE } = options;
   if (nodes < 1 || nodes > MAX_NODES) throw new CommandError('USAGE', words.badSize(MAX_NODES));
-  if (!v.safeParse(clusterName, name).success)
+  if (!v.safeParse(clusterName, typed).success)
     throw new CommandError('USAGE', words.badName(MAX_NAME_LENGTH));
 
   const observed = await withEngine(async (engine) => {
+    const built = await upFromFile(engine, invocation);
+    const name = built?.name ?? typed;
+    const file = built && { path: built.path, hasChanged: built.state === 'changed' };
     const start = () => bringUp(engine, name, invocation);
     try {
       await start().catch((error: unknown) => {
@@ -53,18 +50,26 @@ export const up: Run<Options> = async (invocation) => {
         if (code !== 'NAME_TAKEN' && code !== 'BUSY') throw error;
         return start();
       });
-      return await withAuthOn(engine, await settle(engine, name, invocation), invocation.signal);
+      return {
+        ...(await withAuthOn(engine, await settle(engine, name, invocation), invocation.signal)),
+        file,
+      };
     } catch (error) {
       await tellWhatRuns(engine, name, error, invocation);
       return null;
     }
   });
   if (!observed) return COULD_NOT_RUN;
-  const { cluster, report } = observed;
+  const { cluster, report, file } = observed;
   const endpoints = endpointsOf(cluster);
   const isUp = hasQuorum(report.health) && failedNodes(cluster).length === 0 && !cluster.awaitsAuth;
   await output.result(
-    { ...summaryOf(cluster.name, cluster, report), version: cluster.version, security: cluster.security },
+    {
+      ...summaryOf(cluster.name, cluster, report),
+      version: cluster.version,
+      security: cluster.security,
+      ...(file && { file }),
+    },
     () =>
       [
         ...(isUp ? [words.isUp(cluster.name, endpoints.length, cluster.version)] : []),
@@ -85,7 +90,7 @@ async function tellWhatRuns(
   engine: EngineClient,
   name: string,
   error: unknown,
-  { output, signal }: Invocation<Options>,
+  { output, signal }: Invocation<UpOptions>,
 ): Promise<void> {
   const state = await current(clustersOf(engine), AbortSignal.timeout(LOOK_MS)).catch(() => null);
   const cluster = named(state?.clusters ?? [], name);
@@ -111,7 +116,7 @@ async function withAuthOn(engine: EngineClient, observed: Observed, signal: Abor
 }
 
 /** Creates the cluster, or starts those of its nodes that are down. */
-async function bringUp(engine: EngineClient, name: string, invocation: Invocation<Options>): Promise<void> {
+async function bringUp(engine: EngineClient, name: string, invocation: Invocation<UpOptions>): Promise<void> {
   const { options, output, signal } = invocation;
   const { clusters } = await until(clustersOf(engine), (now) => !named(now.clusters, name)?.busy, signal);
   const known = named(clusters, name);
@@ -127,7 +132,7 @@ async function bringUp(engine: EngineClient, name: string, invocation: Invocatio
   if (known && !withoutRemoved(known.nodes).every(isAlive)) await engine.local.start({ cluster });
 }
 
-async function refuseOtherFlags(engine: EngineClient, cluster: Cluster, options: Options): Promise<void> {
+async function refuseOtherFlags(engine: EngineClient, cluster: Cluster, options: UpOptions): Promise<void> {
   const { name, version, etcdPath } = cluster;
   const size = withoutRemoved(cluster.nodes).length;
   const { nodes = size, etcd, security = cluster.security } = options;

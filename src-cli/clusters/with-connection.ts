@@ -8,6 +8,7 @@ import { readFlags } from './connection-flags';
 import type { ConnectionOptions } from './connection-options';
 import { clustersOf, connectionsOf, current } from './live';
 import { missingPassword, SecretNeeded, secretThatFixes } from './missing-secrets';
+import { projectHere } from './project';
 
 /** Thrown by `work`, or for it, when only the user has the password. `connection` is as in `Reach`. */
 export class PasswordNeeded extends Error {
@@ -93,11 +94,12 @@ export function withConnection<T>(
 }
 
 export async function knownTo(engine: EngineClient, signal: AbortSignal): Promise<Known> {
-  const [{ clusters }, { connections }] = await Promise.all([
+  const [{ clusters }, { connections }, project] = await Promise.all([
     current(clustersOf(engine), signal),
     current(connectionsOf(engine), signal),
+    projectHere(engine),
   ]);
-  return { clusters, connections };
+  return { clusters, connections, project };
 }
 
 /** The engine's own connection, or an unsaved one that lasts as long as the command is connected, so that it can still cancel its job. */

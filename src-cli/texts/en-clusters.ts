@@ -9,7 +9,10 @@ export const clusters = {
     clusters: 'Clusters:',
     faults: 'Faults:',
     up: 'start a local cluster in the background, and wait for its leader',
-    upName: (name: string) => `the cluster to create or to start again (default: ${name})`,
+    upName: (name: string) =>
+      `the cluster to create or to start again (default: that of quorate.yaml, or ${name})`,
+    upFile: 'the cluster file to build from (default: quorate.yaml in this folder, if there is one)',
+    upReset: 'delete the cluster with its data, and build it from its file again',
     upNodes: (count: number) => `how many nodes a new cluster gets (default: ${count})`,
     upEtcd: 'a version such as 3.6 or 3.6.18, or the path of an etcd; a missing version is downloaded',
     status: 'print the members and who leads; exits with 1 without a quorum',
@@ -23,7 +26,7 @@ export const clusters = {
     down: 'stop a local cluster',
     delete: 'delete it with its data',
     force: 'end a node even if its files were deleted, and it may have the last copy of some keys',
-    name: 'the local cluster; not needed while only one runs',
+    name: 'the local cluster; not needed beside its quorate.yaml, or while only one runs',
     node: 'leader, follower or the name of a node',
     nodeToBringBack: 'the name of a node, or what it was: leader or follower',
     kill: 'kill a node, like a crash',
@@ -136,6 +139,22 @@ export const clusters = {
     partlyRuns: (name: string, running: number) =>
       `“${name}” still has ${nodes(running)} running. To try again, run “quorate up --name ${typed(name)}”. To stop it, run “quorate down --name ${typed(name)}”.`,
     cancelled: 'The download was cancelled in the window.',
+  },
+
+  file: {
+    building: (path: string) => `Building the cluster of ${path}…`,
+    built: (name: string, path: string) => `Built ${name} from ${path}.`,
+    rebuilt: (name: string, path: string) => `Deleted ${name}, and built it again from ${path}.`,
+    changed: (path: string, name: string) =>
+      `${path} or a file that it imports has changed since “${name}” was built. The cluster is left as it is. To delete its data and build it again, add --reset.`,
+    nothingToReset: '--reset needs a cluster file, and this folder has no quorate.yaml.',
+    nothingToResetNext: 'Name the file with --file.',
+    notBuilt: (path: string) => `No cluster has been built from ${path}.`,
+    notBuiltNext: 'Build it with “quorate up”, or name another cluster with --name.',
+    theShells: (name: string) =>
+      `Using “${name}” of ETCDCTL_ENDPOINTS, not the cluster of this folder’s file.`,
+    notTheFiles: (name: string) =>
+      `ETCDCTL_ENDPOINTS names “${name}”, which is not the cluster of this folder’s file.`,
   },
 
   down: {

@@ -10,7 +10,9 @@ export const clusters = {
     clusters: '集群：',
     faults: '故障：',
     up: '在后台启动本地集群，并等待选出 Leader',
-    upName: (name) => `要创建或重新启动的集群（默认：${name}）`,
+    upName: (name) => `要创建或重新启动的集群（默认：quorate.yaml 的集群，或 ${name}）`,
+    upFile: '用于构建的集群文件（默认：当前文件夹中的 quorate.yaml，如果存在）',
+    upReset: '删除集群及其数据，并从文件重新构建',
     upNodes: (count) => `新集群的节点数（默认：${count}）`,
     upEtcd: '版本号（如 3.6 或 3.6.18）或 etcd 的路径；缺少的版本会自动下载',
     status: '显示成员和 Leader；没有多数派时退出码为 1',
@@ -129,6 +131,20 @@ export const clusters = {
     partlyRuns: (name, running) =>
       `“${name}”仍有 ${running} 个节点在运行。如需重试，请运行“quorate up --name ${typed(name)}”；如需停止，请运行“quorate down --name ${typed(name)}”。`,
     cancelled: '下载已在窗口中被取消。',
+  },
+
+  file: {
+    building: (path) => `正在构建 ${path} 的集群…`,
+    built: (name, path) => `已从 ${path} 构建 ${name}。`,
+    rebuilt: (name, path) => `已删除 ${name}，并从 ${path} 重新构建。`,
+    changed: (path, name) =>
+      `构建“${name}”之后，${path} 或它导入的文件已更改。集群保持原样。如需删除其数据并重新构建，请加上 --reset。`,
+    nothingToReset: '--reset 需要集群文件，但当前文件夹中没有 quorate.yaml。',
+    nothingToResetNext: '请用 --file 指定文件。',
+    notBuilt: (path) => `尚未从 ${path} 构建集群。`,
+    notBuiltNext: '请用“quorate up”构建，或用 --name 指定其他集群。',
+    theShells: (name) => `将使用 ETCDCTL_ENDPOINTS 指向的“${name}”，而不是当前文件夹中文件的集群。`,
+    notTheFiles: (name) => `ETCDCTL_ENDPOINTS 指向“${name}”，它不是当前文件夹中文件的集群。`,
   },
 
   down: {

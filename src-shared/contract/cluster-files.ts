@@ -5,9 +5,12 @@ import { procedure } from './base/procedures';
 import { yamlProblem } from './base/yaml-problem';
 import { clusterName, createCluster } from './local';
 import { clusterSecurity } from './local-security';
+import { connectionSource } from './sources';
 
 /** The size limit of a cluster file. Files that it imports have their own limits. */
 export const MAX_CLUSTER_FILE_MIB = 2;
+/** The file beside a saved cluster file that has its keys, when they are many. */
+export const KEYS_FILE = 'quorate.keys.jsonl';
 
 /** A file on the engine's machine, or its folder. `uploadedAs` names an upload, which has no folder to import from. */
 const ofFile = v.object({ path: v.pipe(v.string(), v.minLength(1)), uploadedAs: v.optional(v.string()) });
@@ -73,6 +76,18 @@ const saveOrder = v.object({
 });
 export type SaveOrder = v.InferOutput<typeof saveOrder>;
 
+/** A cluster as a file. */
+const description = v.object({
+  yaml: v.string(),
+  /** False when the cluster does not serve, or Quorate's user may not list its users and roles. */
+  hasAccounts: v.boolean(),
+  /** Extra flags that a file may not set, and that are left out. */
+  droppedFlags: v.array(v.string()),
+  /** null without keys. If they are too many for the file, it imports `KEYS_FILE`, to which `source` has to be exported. */
+  keys: v.nullable(v.object({ source: connectionSource, count, leased: count, isSeparate: v.boolean() })),
+});
+export type ClusterDescription = v.InferOutput<typeof description>;
+
 const ofCluster = v.object({ cluster: v.string() });
 
 /** Clusters that are described by a file, `quorate.yaml`. */
@@ -93,4 +108,6 @@ export const clusterFiles = {
    * CLUSTER_HALF_BUILT, CLUSTER_HAS_CHECKPOINTS, CLUSTER_NOT_FROM_FILE.
    */
   open: procedure.input(openOrder).output(built),
+  /** Describes a local cluster, without its passwords. Reads all of the keys that are asked for. */
+  describe: procedure.input(saveOrder).output(description),
 };
