@@ -12,6 +12,7 @@ import { PerConnection } from './base/per-connection';
 import { DirectWrites } from './changes/direct-writes';
 import { Journal } from './changes/journal/journal';
 import { Plans } from './changes/plans';
+import { CheckpointFolder } from './checkpoints/checkpoint-folder';
 import { ClusterFiles } from './cluster-files/cluster-files';
 import type { ChangeWriter } from './changes/writer';
 import { Connections, type LocalConnections } from './connections/connections';
@@ -148,6 +149,7 @@ export async function openServices(
     jobs,
     toolchain,
     checkTuning,
+    checkpointsIn: (clusterFolder) => new CheckpointFolder(clusterFolder).list(),
   });
   const timelines = parts.add(new Timelines(clusters, connections));
   const metrics = parts.add(new Metrics(connections, (id) => remotes.recordOf(id)?.metricsUrls));
