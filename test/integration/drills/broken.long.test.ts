@@ -126,11 +126,11 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
     withServices(etcd, async (services) => {
       const title = 'a\u009b\u202e😀';
       const { drill } = await runDrill(services, { ...(await doing({ heal: 'all' })), title }, 3);
-      const json = drill.report('json') ?? '';
+      const json = (await drill.report('json')) ?? '';
       expect(json).toMatch(/^[\n -~]+$/);
       expect(JSON.parse(json)).toMatchObject({ title });
       for (const format of ['md', 'html'] as const)
-        expect(drill.report(format)).toMatch(/^[^\u009b\u202e]+$/);
+        expect(await drill.report(format)).toMatch(/^[^\u009b\u202e]+$/);
     }));
 
   it('a drill neither reports nor stops a workload that the user started in place of its own', () =>
@@ -166,7 +166,7 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       }
       const promises = { watch: { wrong: 0 }, lease: { outcome: revokes ? 'broken' : 'held' } };
       expect(await finish()).toMatchObject({ report: { promises } });
-      expect(drill.report('md')?.includes('was revoked')).toBe(revokes);
+      expect((await drill.report('md'))?.includes('was revoked')).toBe(revokes);
       await drill.close();
     }),
   );
@@ -228,7 +228,7 @@ describe.each(etcdFolders().slice(-1))('on etcd $version', { timeout: 120_000 },
       const { drill, finish } = await waitingDrill(services, await doing({ heal: 'all' }));
       await services.clusters.addNode(drill.state.value.cluster?.id ?? '', false);
       await finish();
-      expect(drill.report('md')).toContain(`was changed to 4 nodes of etcd ${etcd.version}`);
+      expect(await drill.report('md')).toContain(`was changed to 4 nodes of etcd ${etcd.version}`);
     }));
 
   it('a drill offers no next step once its cluster is deleted', () =>

@@ -61,7 +61,7 @@ export function testDrill(id: string, nodes: number, etcds: readonly EtcdFolder[
           if (database) expect(notes).toContainEqual({ kind: 'done', task: database });
         for (const note of notes)
           if (note.kind === 'read')
-            expect(note, drill.report('md') ?? '').toMatchObject({
+            expect(note, text).toMatchObject({
               serializable: true,
               linearizable: note.running > nodes / 2,
             });

@@ -10,7 +10,7 @@ it.each(etcdFolders().slice(-1))(
   (etcd) =>
     withServices(etcd, async (services) => {
       const { drill, report, notes, timeline, cluster } = await runDrill(services, manyKills(KILLS), 3);
-      expect(report.outcome, drill.report('md') ?? '').toBe('held');
+      expect(report.outcome, (await drill.report('md')) ?? '').toBe('held');
 
       const victims = notes.flatMap((note) =>
         note.kind === 'did' && note.verb === 'kill' ? note.nodes : [],
