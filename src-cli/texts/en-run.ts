@@ -26,7 +26,7 @@ Examples:
     badOption: (name: string | null, given: string) =>
       `startCluster cannot take ${given}${name === null || given === `"${name}"` ? '' : ` as ${name}`}.`,
     options:
-      "Its options are { nodes: 3, etcd: '3.6', security: 'none' | 'password' | 'tls' | 'mutual-tls', file: 'quorate.yaml' | false }.",
+      'Its options are nodes (a number), etcd (a version or path, as a string), security (none, password, tls or mutual-tls) and file (a path, or false).',
     stopped: 'The cluster was stopped.',
     startAnother: 'Start another one with startCluster().',
     groups: "Name each node once at most, as in split(['n1', 'n2']).",

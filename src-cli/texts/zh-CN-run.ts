@@ -27,7 +27,7 @@ PATH 中也会有 etcdctl。结束后，集群会被删除，命令遗留的进�
     badOption: (name, given) =>
       `startCluster 不接受${name === null || given === `"${name}"` ? '' : ` ${name} 的值`} ${given}。`,
     options:
-      "可用的选项为 { nodes: 3, etcd: '3.6', security: 'none' | 'password' | 'tls' | 'mutual-tls', file: 'quorate.yaml' | false }。",
+      '可用的选项为 nodes（数字）、etcd（版本或路径，字符串）、security（none、password、tls 或 mutual-tls）和 file（路径或 false）。',
     stopped: '集群已停止。',
     startAnother: '请用 startCluster() 启动新的集群。',
     groups: "每个节点最多指定一次，例如 split(['n1', 'n2'])。",
