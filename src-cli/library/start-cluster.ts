@@ -7,6 +7,7 @@ import type * as published from './quorate';
 export const startCluster: typeof published.startCluster = (options = {}) =>
   called(async () => {
     const host = new ThrowawayHost();
+    host.unref();
     try {
       return await (await import('./cluster')).clusterOn(host, options);
     } catch (error) {

@@ -16,7 +16,7 @@ const GREETS_WITHIN_MS = 20_000;
 
 /**
  * A host with a temporary data folder, which belongs to this process. When its stdin closes, as it does however this process
- * ends, it kills its nodes and the command, and deletes the folder. It does not keep this process alive.
+ * ends, it kills its nodes and the command, and deletes the folder.
  */
 export class ThrowawayHost implements Disposable {
   readonly folder = resolve(tmpdir(), `quorate-run-${Math.random().toString(36).slice(2, 12)}`);
@@ -49,7 +49,13 @@ export class ThrowawayHost implements Disposable {
       host.stdout?.once('data', () => done(true));
       host.once('close', () => done(false));
     });
-    for (const pipe of host.stdio) if (pipe instanceof Socket) pipe.unref();
+    host.ref();
+  }
+
+  /** Lets this process end while the host runs. */
+  unref(): void {
+    this.#process.unref();
+    for (const pipe of this.#process.stdio) if (pipe instanceof Socket) pipe.unref();
   }
 
   /** Waits for the engine. Throws `EngineUnavailable`. */
