@@ -1,0 +1,110 @@
+import type { SeenConnection, SeenLease } from '../../local/relay/traffic';
+import type { Outages } from './outages';
+import { isoAt, type Suspicion } from './suspicion';
+
+/** `lost`: a failure cost it. `pending`: it has not been renewed since a failure, and has not run out. `kept`: the rest. */
+export type LeaseCounts = Record<'kept' | 'lost' | 'pending', number>;
+
+interface Held {
+  readonly connection: string;
+  /** Seconds; 0 until etcd has answered. */
+  readonly ttl: number;
+  readonly renewedAt: number;
+  /** The usual time between its renewals; null until it has had two on one connection. */
+  readonly everyMs: number | null;
+  /** Whether etcd has answered a later renewal with "no such lease". */
+  readonly isGone: boolean;
+  readonly end: SeenConnection['end'];
+}
+
+/** Whether a process goes on renewing its leases. */
+export class Leases {
+  readonly #held = new Map<string, Held>();
+  readonly #outages: Outages;
+  /** When it last began to renew another lease, which may take the place of one that it lost. */
+  #latestNewAt = 0;
+  readonly #past = { kept: 0, lost: 0 };
+
+  constructor(outages: Outages) {
+    this.#outages = outages;
+  }
+
+  see(seen: SeenLease): void {
+    const { lease, connection, ttl, renewals, firstRenewedAt, lastRenewedAt } = seen;
+    const before = this.#held.get(lease);
+    if (seen.revokedAt !== null) {
+      if (this.#held.delete(lease)) this.#past.kept++;
+      return;
+    }
+    if (before && lastRenewedAt < before.renewedAt) return;
+    if (!before) this.#latestNewAt = Math.max(this.#latestNewAt, firstRenewedAt);
+    if (ttl === 0) {
+      if (before) this.#held.set(lease, { ...before, isGone: true });
+      return;
+    }
+    this.#held.set(lease, {
+      connection,
+      ttl: ttl ?? before?.ttl ?? 0,
+      renewedAt: lastRenewedAt,
+      everyMs: renewals > 1 ? (lastRenewedAt - firstRenewedAt) / (renewals - 1) : (before?.everyMs ?? null),
+      isGone: false,
+      end: null,
+    });
+  }
+
+  /** Takes the connections that have ended, and the latest renewal of each lease by any process. */
+  update(ended: ReadonlyMap<string, SeenConnection['end']>, renewedAt: ReadonlyMap<string, number>): void {
+    for (const [lease, held] of this.#held) {
+      const end = ended.get(held.connection);
+      if (!held.isGone && (renewedAt.get(lease) ?? 0) > held.renewedAt) this.#held.delete(lease);
+      else if (end) this.#held.set(lease, { ...held, end });
+    }
+  }
+
+  /** Also forgets the leases that have run out and need no finding. */
+  suspicions(now: number): Suspicion[] {
+    const found: Suspicion[] = [];
+    for (const [lease, held] of this.#held) {
+      const { ttl, renewedAt, everyMs, isGone } = held;
+      const isAfterFailure = this.#hasFailed(held);
+      const isLate = now >= this.#outages.deadlineAfter(renewedAt, ttl * 1000);
+      // One renewal shows no intent to keep a lease.
+      const isMeant = ttl > 0 && this.#latestNewAt <= renewedAt && (isAfterFailure || everyMs !== null);
+      if (isMeant) {
+        const waiting = isAfterFailure ? 'undecided' : 'dormant';
+        found.push({
+          id: `${lease} ${renewedAt}`,
+          state: isGone ? 'dormant' : isLate ? 'due' : waiting,
+          evidence: {
+            kind: 'lease-not-renewed',
+            lease,
+            ttl,
+            lastRenewedAt: isoAt(renewedAt),
+            isAfterFailure,
+          },
+        });
+      } else if (isLate) {
+        this.#held.delete(lease);
+        this.#past[isGone || isAfterFailure ? 'lost' : 'kept']++;
+      }
+    }
+    return found;
+  }
+
+  counts(now: number): LeaseCounts {
+    const counts = { ...this.#past, pending: 0 };
+    for (const held of this.#held.values()) {
+      if (held.isGone) counts.lost++;
+      else if (!this.#hasFailed(held)) counts.kept++;
+      else counts[now >= this.#outages.deadlineAfter(held.renewedAt, held.ttl * 1000) ? 'lost' : 'pending']++;
+    }
+    return counts;
+  }
+
+  /** Whether a failure came between its last renewal and the time of the next. A later one did not stop the renewals. */
+  #hasFailed({ ttl, renewedAt, everyMs, end }: Held): boolean {
+    const nextAt = renewedAt + (everyMs === null ? ttl * 500 : everyMs * 1.5);
+    if (end && end.by !== 'client' && end.at <= nextAt) return true;
+    return this.#outages.hasAny(renewedAt, Math.min(nextAt, end?.at ?? Infinity));
+  }
+}
