@@ -357,6 +357,10 @@ export default {
     what: 'The change was not sent: the cluster stopped answering while the change waited for a leader.',
     next: 'Try again when the cluster is back.',
   },
+  DRILL_SEES_NO_CLIENTS: {
+    what: 'On Windows, Quorate cannot see the calls of your program.',
+    next: 'Run the drill on Linux or macOS, or in WSL.',
+  },
   DRILL_OPEN: { what: 'Another drill is already open.', next: 'Close it, then start this one.' },
   WORKLOAD_RUNNING: {
     what: 'Another workload is already running on this cluster.',

@@ -348,6 +348,10 @@ export default {
     what: '变更未发送：等待 Leader 期间，集群停止了响应。',
     next: '请在集群恢复后重试。',
   },
+  DRILL_SEES_NO_CLIENTS: {
+    what: '在 Windows 上，Quorate 无法看到你的程序的调用。',
+    next: '请在 Linux、macOS 或 WSL 中运行演练。',
+  },
   DRILL_OPEN: { what: '已有其他演练处于打开状态。', next: '请先关闭它，再开始此演练。' },
   WORKLOAD_RUNNING: {
     what: '此集群上已有负载在运行。',
