@@ -1,4 +1,4 @@
-import { bytesEqual, sharedLength } from './bytes';
+import { bytesEqual, prefixEnd, sharedLength } from './bytes';
 
 /** The contract's `keyRange`, which this folder cannot import. */
 interface KeyRange {
@@ -8,6 +8,15 @@ interface KeyRange {
 
 export function isSameRange(some: KeyRange, other: KeyRange): boolean {
   return bytesEqual(some.key, other.key) && bytesEqual(some.rangeEnd, other.rangeEnd);
+}
+
+const isZero = (bytes: Uint8Array) => bytes.length === 1 && bytes[0] === 0;
+
+/** How a person would name a range. */
+export function kindOfRange({ key, rangeEnd }: KeyRange): 'key' | 'prefix' | 'from' | 'between' | 'all' {
+  if (rangeEnd.length === 0) return 'key';
+  if (isZero(rangeEnd)) return isZero(key) || key.length === 0 ? 'all' : 'from';
+  return bytesEqual(rangeEnd, prefixEnd(key)) ? 'prefix' : 'between';
 }
 
 /** Whether every key of `inner` is in `outer`. */

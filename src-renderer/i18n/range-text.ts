@@ -1,21 +1,14 @@
-import { bytesEqual, prefixEnd, toText } from '@shared/bytes';
+import { toText } from '@shared/bytes';
 import type { FailureValue, PermittedRange } from '@shared/contract/base/failures';
 import type { KeyRange } from '@shared/contract/keys';
+import { kindOfRange } from '@shared/key-ranges';
 import { formatList } from './list';
 import { t } from './text';
 
-const isZero = (bytes: Uint8Array) => bytes.length === 1 && bytes[0] === 0;
-
 /** A range as a person reads it. */
-export function rangeText({ key, rangeEnd }: KeyRange): string {
-  if (rangeEnd.length === 0) return toText(key);
-  if (isZero(rangeEnd)) {
-    const isAll = isZero(key) || key.length === 0;
-    return isAll ? t('keys.range.all') : t('keys.range.from', { key: toText(key) });
-  }
-  return bytesEqual(rangeEnd, prefixEnd(key))
-    ? t('keys.range.prefix', { key: toText(key) })
-    : t('keys.range.between', { key: toText(key), end: toText(rangeEnd) });
+export function rangeText(range: KeyRange): string {
+  const [kind, key] = [kindOfRange(range), toText(range.key)];
+  return kind === 'key' ? key : t(`keys.range.${kind}`, { key, end: toText(range.rangeEnd) });
 }
 
 /** Ranges that a sentence names, at most. */

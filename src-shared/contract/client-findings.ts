@@ -9,6 +9,8 @@ const keys = v.object({
   end: v.string(),
 });
 
+export type FindingKeys = v.InferOutput<typeof keys>;
+
 const evidence = v.variant('kind', [
   /** `retries`: its new connections to the member while that was down and the others served. */
   v.object({ kind: v.literal('one-member'), member: v.string(), members: count, since: at, retries: count }),

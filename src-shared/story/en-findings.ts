@@ -24,7 +24,7 @@ export const findings = {
       server: 'Its watch did not come back after etcd cancelled it',
       compaction: 'Its watch did not come back after a compaction',
     },
-    seen: 'Its watch of {keys} on {member} ended at {at}, at revision {revision}. It kept running, and did not watch there again although the cluster had a leader.',
+    seen: 'Its watch of {keys} on {member} ended at {at}, at revision {revision}. It kept running without that watch, although the cluster had a leader.',
     advice: 'When a watch ends, open it again from the revision after the last one that it delivered.',
     adviceCompacted: 'After a compaction, read the keys again, and watch from the revision after that read.',
   },
@@ -39,7 +39,7 @@ export const findings = {
       'It neither got nor read {n} change in between. | It neither got nor read {n} changes in between.',
     more: 'There may be more.',
     unknown:
-      'The history in between is compacted or too long to search, so Quorate cannot tell what changed.',
+      'The history in between is compacted or could not be searched, so Quorate cannot tell what changed.',
     advice:
       'Resume from the revision after the last one that the watch delivered. Or read the keys again, and watch from the revision after that read.',
   },

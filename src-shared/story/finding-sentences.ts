@@ -1,4 +1,4 @@
-import type { ClientFinding, FindingEvidence } from '../contract/client-findings';
+import type { ClientFinding, FindingEvidence, FindingKeys } from '../contract/client-findings';
 import { leaseText } from '../lease-id';
 import type { Wording } from './sentences';
 
@@ -36,7 +36,7 @@ function wordsOf(wording: Wording, seen: FindingEvidence): FindingWords {
   }
 }
 
-const keysIn = ({ t }: Wording, keys: Of<'polling'>['keys']) => t(`story.findings.keys.${keys.kind}`, keys);
+const keysIn = ({ t }: Wording, keys: FindingKeys) => t(`story.findings.keys.${keys.kind}`, keys);
 
 function oneMember({ t, inTurn, formatClockMs }: Wording, seen: Of<'one-member'>): FindingWords {
   const evidence = t('story.findings.oneMember.seen', { ...seen, at: formatClockMs(seen.since) });

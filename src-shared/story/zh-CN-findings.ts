@@ -24,7 +24,7 @@ export const findings = {
       server: '被 etcd 取消后，它的 Watch 没有恢复',
       compaction: '历史压缩后，它的 Watch 没有恢复',
     },
-    seen: '它在 {member} 上的 Watch（{keys}）于 {at} 结束，停在修订版本 {revision}。此后它仍在运行，集群也有 Leader，但它没有重新监听。',
+    seen: '它在 {member} 上的 Watch（{keys}）于 {at} 结束，停在修订版本 {revision}。此后它仍在运行，集群也有 Leader，但这个 Watch 没有恢复。',
     advice: 'Watch 结束时，请从最后收到的修订版本的下一个起重新监听。',
     adviceCompacted: '历史压缩后，请重新读取这些键，再从该次读取的下一个修订版本起监听。',
   },
@@ -37,7 +37,7 @@ export const findings = {
     seen: '它的 Watch（{keys}）于 {at} 结束，停在修订版本 {revision}。下一个 Watch 从修订版本 {resumedAt} 开始。',
     changes: '其间有 {n} 次变更，它既没有收到，也没有读取。',
     more: '可能还有更多。',
-    unknown: '其间的历史已被压缩或过长，Quorate 无法确定有哪些变更。',
+    unknown: '其间的历史已被压缩或无法查询，Quorate 无法确定有哪些变更。',
     advice:
       '请从最后收到的修订版本的下一个起恢复监听。也可以重新读取这些键，再从该次读取的下一个修订版本起监听。',
   },

@@ -5,7 +5,7 @@ import type {
   SeenLease,
   SeenWatch,
 } from '../../local/relay/traffic';
-import { Leases } from './leases';
+import { type LeaseNews, Leases } from './leases';
 import { OneMember } from './one-member';
 import { type Outage, Outages } from './outages';
 import { Polling } from './polling';
@@ -21,7 +21,7 @@ export interface OwnTraffic {
 }
 
 /** What holds for all processes at a report. */
-export interface Moment {
+export interface Moment extends LeaseNews {
   readonly now: number;
   readonly isFirst: boolean;
   readonly hasSkipped: boolean;
@@ -30,8 +30,6 @@ export interface Moment {
   readonly members: ReadonlyMap<number, string>;
   readonly downPorts: ReadonlySet<number>;
   readonly faulted: ReadonlySet<number>;
-  /** The latest renewal of each lease in the report. */
-  readonly renewedAt: ReadonlyMap<string, number>;
   readonly memberOf: (connection: string) => string;
   readonly isRunning: (pid: number) => boolean;
 }
@@ -56,6 +54,12 @@ export class Conduct {
     this.verdicts = new Verdicts(id, process);
   }
 
+  /** Whether it has a finding, or a watch or lease that `recovery` counts. */
+  hasRecord(now: number): boolean {
+    const { kept, lost } = this.leases.counts(now);
+    return this.verdicts.findings.length + this.watches.counts.lost + kept + lost > 0;
+  }
+
   see({ connections, watches, leases, calls }: OwnTraffic, moment: Moment): void {
     const { now, isFirst } = moment;
     for (const connection of connections) {
@@ -71,13 +75,12 @@ export class Conduct {
       if (READING_METHODS.some((method) => counted[method])) this.watches.excuseUntil(end?.at ?? now);
     for (const lease of leases.toSorted((some, other) => some.lastRenewedAt - other.lastRenewedAt))
       this.leases.see(lease);
-    this.leases.update(new Map(connections.map(({ id, end }) => [id, end])), moment.renewedAt);
+    this.leases.update(new Map(connections.map(({ id, end }) => [id, end])), moment);
     this.#polling.see(calls);
   }
 
   judge({ now, hasLeader, faulted, members, isRunning }: Moment): void {
     const isConnected = this.#open.size > 0;
-    if (this.endedAt === null && !isConnected && !isRunning(this.pid)) this.endedAt = now;
     this.#outages.note(now, this.endedAt === null && (!hasLeader || faulted.has(this.pid)));
     this.watches.forgetMended();
     const ofWatches = this.watches.broken.map((broken) => broken.suspicion(now, this.#outages));
@@ -93,5 +96,6 @@ export class Conduct {
       ...this.#oneMember.suspicions(isConnected ? now : null, members),
       ...this.#polling.suspicions(now, () => this.watches.ranges()),
     ]);
+    if (!isConnected && !isRunning(this.pid)) this.endedAt = now;
   }
 }

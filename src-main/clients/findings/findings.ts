@@ -102,6 +102,7 @@ export class Findings implements Disposable {
       downPorts: new Set(nodes.filter(({ name }) => down.has(name)).map(({ port }) => port)),
       faulted,
       renewedAt,
+      revoked: new Set(report.leases.filter(({ revokedAt }) => revokedAt !== null).map(({ lease }) => lease)),
       memberOf: (connection) => {
         const port = this.#connections.get(connection)?.port ?? 0;
         return members.get(port) ?? `:${port}`;
@@ -135,7 +136,7 @@ export class Findings implements Disposable {
 
   #forget({ connections }: TrafficReport): void {
     for (const { id, end } of connections) if (end) this.#connections.delete(id);
-    const telling = this.#conducts.filter((each) => each.endedAt !== null && each.hasStory);
+    const telling = this.#conducts.filter((each) => each.endedAt !== null && each.hasRecord(each.endedAt));
     const kept = new Set(telling.slice(-MAX_ENDED));
     this.#conducts = this.#conducts.filter((each) => each.endedAt === null || kept.has(each));
   }

@@ -5,6 +5,13 @@ import { isoAt, type Suspicion } from './suspicion';
 /** `lost`: a failure cost it. `pending`: it has not been renewed since a failure, and has not run out. `kept`: the rest. */
 export type LeaseCounts = Record<'kept' | 'lost' | 'pending', number>;
 
+/** What a report tells of leases, by any process. */
+export interface LeaseNews {
+  /** The latest renewal of each. */
+  readonly renewedAt: ReadonlyMap<string, number>;
+  readonly revoked: ReadonlySet<string>;
+}
+
 interface Held {
   readonly connection: string;
   /** Seconds; 0 until etcd has answered. */
@@ -32,10 +39,6 @@ export class Leases {
   see(seen: SeenLease): void {
     const { lease, connection, ttl, renewals, firstRenewedAt, lastRenewedAt } = seen;
     const before = this.#held.get(lease);
-    if (seen.revokedAt !== null) {
-      if (this.#held.delete(lease)) this.#past.kept++;
-      return;
-    }
     if (before && lastRenewedAt < before.renewedAt) return;
     if (!before) this.#latestNewAt = Math.max(this.#latestNewAt, firstRenewedAt);
     if (ttl === 0) {
@@ -52,12 +55,15 @@ export class Leases {
     });
   }
 
-  /** Takes the connections that have ended, and the latest renewal of each lease by any process. */
-  update(ended: ReadonlyMap<string, SeenConnection['end']>, renewedAt: ReadonlyMap<string, number>): void {
+  /** `ends` has the ends of its connections, by their IDs. */
+  update(ends: ReadonlyMap<string, SeenConnection['end']>, { renewedAt, revoked }: LeaseNews): void {
     for (const [lease, held] of this.#held) {
-      const end = ended.get(held.connection);
-      if (!held.isGone && (renewedAt.get(lease) ?? 0) > held.renewedAt) this.#held.delete(lease);
-      else if (end) this.#held.set(lease, { ...held, end });
+      const end = ends.get(held.connection);
+      if (end) this.#held.set(lease, { ...held, end });
+      if (held.isGone) continue;
+      if (revoked.has(lease)) this.#past.kept++;
+      // A later renewal is another process's, which has taken the lease over.
+      if (revoked.has(lease) || (renewedAt.get(lease) ?? 0) > held.renewedAt) this.#held.delete(lease);
     }
   }
 
