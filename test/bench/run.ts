@@ -15,6 +15,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   list: async () => (await import('./scale/list')).list(),
   memory: async () => (await import('./scale/memory')).memory(),
   route: async () => (await import('./scale/route')).route(),
+  run: async () => (await import('./throwaway')).throwaway(),
   scroll: async () => (await import('./scale/scroll')).scroll(),
   strain: async () => (await import('./scale/strain')).strain(),
   table: async () => (await import('./scale/table')).table(),
