@@ -3,10 +3,10 @@ import { bytes } from './base/bytes';
 import { keyRange } from './base/key-range';
 import { count, decimal } from './base/numbers';
 import { list, live, procedure } from './base/procedures';
+import { clientFinding } from './client-findings';
+import { at } from './nodes';
 import { condition } from './watch-rules';
 
-/** ISO 8601, UTC. */
-const at = v.string();
 /** A lease's ID: lower-case hex without leading zeros. */
 const leaseId = v.string();
 
@@ -59,6 +59,8 @@ const clientsState = v.object({
   clients: v.array(client),
   /** How many more have ended. */
   moreEnded: count,
+  /** Also those of clients that have ended. */
+  findings: v.array(clientFinding),
   log: v.object({
     paused: v.boolean(),
     /** Calls since it was paused; 0 when it is not. */
@@ -124,7 +126,7 @@ const callRow = v.object({
   member: v.string(),
   /** Without the service, such as `Range`. */
   method: v.string(),
-  /** For a transaction, its first key. A long key is cut. */
+  /** For a transaction, its first key. */
   range: v.nullable(keyRange),
   lease: v.nullable(leaseId),
   durationMs: v.number(),
