@@ -15,6 +15,7 @@ import { Plans } from './changes/plans';
 import { CheckpointFolder } from './checkpoints/checkpoint-folder';
 import { ClusterFiles } from './cluster-files/cluster-files';
 import type { ChangeWriter } from './changes/writer';
+import { Clients } from './clients/clients';
 import { Connections, type LocalConnections } from './connections/connections';
 import { type Etcdctl, etcdctlFor } from './connections/etcdctl-choice';
 import { RemoteConnections } from './connections/remotes';
@@ -26,6 +27,7 @@ import { UnfinishedJobs } from './jobs/unfinished-jobs';
 import { ClusterClients } from './local/cluster-clients';
 import { LocalClusters } from './local/local-clusters';
 import { checkTuning } from './local/record/tuning';
+import { isAlive } from './local/relay/is-alive';
 import { localShells } from './local/shell';
 import { Metrics } from './metrics/metrics';
 import { Backups } from './backups/backups';
@@ -79,6 +81,8 @@ export interface EngineServices extends ServicesOptions {
   /** Saves verified snapshots, and lists them. */
   readonly backups: Backups;
   readonly usage: Usages;
+  /** The programs that are connected to local clusters. */
+  readonly clients: Clients;
   /** Records the actions of the windows. */
   readonly commands: CommandLog;
 }
@@ -180,6 +184,7 @@ export async function openServices(
     storage,
     backups,
     usage,
+    clients: parts.add(new Clients({ clusters, etcdClient: (id) => clients.client(id), isAlive, log })),
     commands,
   };
 }
