@@ -10,6 +10,8 @@ import { condition } from './watch-rules';
 /** A lease's ID: lower-case hex without leading zeros. */
 const leaseId = v.string();
 
+export const MAX_DELAY_MS = 60_000;
+
 /** What is done to all connections of a client, and to its new ones, until it is restored. */
 export const clientFault = v.variant('kind', [
   /** They are closed at once. */
@@ -17,7 +19,7 @@ export const clientFault = v.variant('kind', [
   /** Its bytes are delayed in each direction. */
   v.object({
     kind: v.literal('slow'),
-    delayMs: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(60_000)),
+    delayMs: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(MAX_DELAY_MS)),
   }),
 ]);
 export type ClientFault = v.InferOutput<typeof clientFault>;
