@@ -12,6 +12,7 @@ export function addDrill(program: Command): void {
     .option('--nodes <number>', say.nodes)
     .option('--etcd <version>', say.etcd)
     .option('--html <file>', say.html)
+    .option('--junit <file>', say.junit)
     .option('--record <file>', say.record)
     .addHelpText('after', `\n${say.exitCodes}\n\n${say.builtIn([...builtIn.keys()])}`)
     .action(onDemand(async () => (await import('./drill')).drill));

@@ -8,6 +8,7 @@ export const drill = {
   nodes: '3 to 9 nodes, in place of the drill’s own number',
   etcd: 'an etcd on PATH or in Quorate’s settings, such as 3.6; or the path of one',
   html: 'also write the report with its timeline as one HTML file',
+  junit: 'also write the report as JUnit XML',
   record: 'also write a recording, for Replay or “quorate explain”',
   exitCodes: 'Exit codes: 0 every promise held, 1 one is broken or undecided, 2 could not run.',
   builtIn: (ids: readonly string[]) => `Built in: ${ids.join(', ')}`,
@@ -24,6 +25,15 @@ export const drill = {
   stopped: (reason: string) => `The drill stopped. ${reason}`,
   bug: 'Quorate met an error that it did not expect.',
   seeWindow,
+  /** Of `quorate run --drill`. */
+  program: {
+    drill:
+      'take the steps of a built-in drill, such as kill-leader, or of a YAML file, once the command has connected',
+    stop: 'end the command after the drill, instead of waiting for it',
+    needsDrill: '--junit, --html and --stop need --drill.',
+    waits: 'The drill begins when your program connects.',
+    stillRuns: 'The drill is over, and your program still runs. Ctrl+C ends it; next time, --stop does.',
+  },
   /** By the code of a failure. */
   advice: {
     DRILL_NOT_READY: seeWindow,

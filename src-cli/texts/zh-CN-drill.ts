@@ -10,6 +10,7 @@ export const drill = {
   nodes: '节点数（3 到 9），覆盖演练自身的设置',
   etcd: 'PATH 或 Quorate 设置中的 etcd 版本（如 3.6），或 etcd 的路径',
   html: '同时将报告和时间线写入单个 HTML 文件',
+  junit: '同时将报告写成 JUnit XML',
   record: '同时写入录制文件，供回放或“quorate explain”使用',
   exitCodes: '退出码：0 所有保证均成立，1 有保证被违反或无法判定，2 无法运行。',
   builtIn: (ids) => `内置演练：${ids.join(', ')}`,
@@ -25,6 +26,13 @@ export const drill = {
   stopped: (reason) => `演练已停止。${reason}`,
   bug: 'Quorate 遇到了意外错误。',
   seeWindow,
+  program: {
+    drill: '在命令连接后，执行内置演练（如 kill-leader）或 YAML 文件中的步骤',
+    stop: '演练结束后终止命令，而不是等待它退出',
+    needsDrill: '--junit、--html 和 --stop 需要与 --drill 一起使用。',
+    waits: '你的程序连接后，演练即开始。',
+    stillRuns: '演练已结束，你的程序仍在运行。按 Ctrl+C 可将其结束；下次可使用 --stop。',
+  },
   advice: {
     DRILL_NOT_READY: seeWindow,
     QUORUM_NEEDS_NODE: startOthers,

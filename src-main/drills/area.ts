@@ -1,18 +1,27 @@
 import { Failure } from '../base/failure';
+import type { HostCapabilities } from '../base/host/capabilities';
 import { type DrillOrder, type DrillRun, summaryOf } from '@shared/contract/drills';
-import { LiveValue } from '../base/live';
+import { derived, LiveValue } from '../base/live';
 import type { Area } from '../rpc/area';
 import type { Implementer } from '../rpc/implementer';
 import { serveLive } from '../rpc/streams';
 import { drillDictionary } from './dictionary';
 import { Drill, type DrillNeeds } from './drill';
 import { DrillLibrary } from './library';
+import { checkedOrder } from './program/check-order';
 import { readDrill } from './read-drill';
 
+interface Needs extends DrillNeeds {
+  readonly dataFolder: string;
+  readonly host: Pick<HostCapabilities, 'terminal'>;
+}
+
 /** Registers the area of drills. */
-export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, os: Implementer['drills']) {
+export function drillsArea(needs: Needs, os: Implementer['drills']) {
   const library = new DrillLibrary(needs.dataFolder, needs.log);
   const state = new LiveValue<{ run: DrillRun | null }>({ run: null });
+  // The command, output and keys of the user's program are not for an audience.
+  const forAudience = derived(state, ({ run }) => ({ run: run?.program ? null : run }));
   let drill: Drill | null = null;
   let closing: Promise<void> | null = null;
   const publish = () => (state.value = { run: drill?.state.value ?? null });
@@ -36,10 +45,17 @@ export function drillsArea(needs: DrillNeeds & { readonly dataFolder: string }, 
       id: await library.save(input.id, input.before, input.yaml),
     })),
     remove: os.remove.handler(({ input }) => library.remove(input.id)),
-    watch: os.watch.handler(({ signal }) => serveLive(state, signal)),
-    start: os.start.handler(({ input }) => {
+    watch: os.watch.handler(({ context, signal }) =>
+      serveLive(context.isAudience ? forAudience : state, signal),
+    ),
+    output: os.output.handler(({ signal }) =>
+      serveLive(drill?.program?.output ?? new LiveValue({ text: '', isCut: false }), signal),
+    ),
+    programEnded: os.programEnded.handler(({ input }) => drill?.program?.programEnded(input.status)),
+    start: os.start.handler(async ({ input }) => {
+      const order = await checkedOrder(input, needs.host.terminal);
       if (drill) throw new Failure('DRILL_OPEN', {});
-      drill = new Drill(input, needs);
+      drill = new Drill(order, needs);
       drill.state.onChange(publish);
       void record(input, drill);
       publish();

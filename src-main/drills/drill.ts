@@ -11,61 +11,55 @@ import {
 } from '@shared/contract/drills';
 import type { Language } from '@shared/language';
 import { withoutRemoved } from '@shared/contract/nodes';
-import { workloadLimits } from '@shared/contract/workload';
 import { errorText, Failure, isFailure } from '../base/failure';
 import type { Disposable } from '../base/lifecycle';
 import { type Live, LiveValue, pause } from '../base/live';
 import { language as hostLanguage, textsIn } from '../base/texts';
 import type { Log } from '../base/log';
-import type { PerConnection } from '../base/per-connection';
 import type { Connections } from '../connections/connections';
-import type { LocalClusters } from '../local/local-clusters';
-import type { Patterns } from '../patterns/patterns';
 import type { Timelines } from '../timeline/timelines';
-import type { Workloads } from '../workload/workloads';
 import { perform } from './actions';
 import { drillDictionary } from './dictionary';
-import { reportOf } from './report/report';
-import { reportText, type Seen } from './report/report-text';
-import { timelineSvg } from './report/timeline-svg';
-import { slugOf } from './slug';
 import { DrillCluster } from './drill-cluster';
+import { type ProgramNeeds, ProgramTrial } from './program/program-trial';
+import { reportText, type Seen } from './report/report-text';
+import type { Trial } from './trial';
+import { type WorkloadNeeds, WorkloadTrial } from './workload-trial';
 
-export interface DrillNeeds {
-  readonly clusters: LocalClusters;
-  readonly connections: Pick<Connections, 'client'>;
+export interface DrillNeeds extends WorkloadNeeds, ProgramNeeds {
+  readonly connections: Pick<Connections, 'client' | 'shell'>;
   readonly timelines: Pick<Timelines, 'of'>;
-  readonly workloads: Pick<Workloads, 'get'>;
-  readonly patterns: Pick<PerConnection<Patterns>, 'get'>;
   readonly log: Log;
 }
 
 /** The check must read the keys, whatever the last step left. */
 const RESTORE: readonly DrillAction[] = [{ heal: 'all' }, { resume: 'all' }, { start: 'all' }];
-const LOOK_EVERY_MS = 50;
-/** How long the workload may take for its first operation. Milliseconds. */
-const CONNECTS_WITHIN_MS = 60_000;
 
-/** One run of a drill: makes a cluster, puts it under load, takes the steps, and checks what etcd promises. */
+/** One run of a drill: makes a cluster, begins its trial, takes the steps, and has the trial judged. */
 export class Drill implements Disposable {
   /** Resolves when it has ended, failed or was disposed of. Never rejects. */
   readonly ended: Promise<void>;
+  /** Null when the drill runs Quorate's own workload. */
+  readonly program: ProgramTrial | null;
+  readonly #trial: Trial;
   readonly #order: DrillOrder;
   readonly #needs: DrillNeeds;
   readonly #state: LiveValue<DrillRun>;
   readonly #abort = new AbortController();
   #goOn = (): void => undefined;
-  #seen: Seen = { picture: () => '', stories: [], changedTo: null };
+  #seen: Seen = { picture: () => '', stories: [], changedTo: null, seconds: 0 };
 
   constructor(order: DrillOrder, needs: DrillNeeds) {
     this.#order = order;
     this.#needs = needs;
-    // Each call that is under way listens.
-    setMaxListeners(0, this.#abort.signal);
+    const { program } = order;
+    this.program = program ? new ProgramTrial(order, program, needs) : null;
+    this.#trial = this.program ?? new WorkloadTrial(order, needs);
     this.#state = new LiveValue<DrillRun>({
       title: order.script.title,
       nodes: order.nodes,
       startedAt: new Date().toISOString(),
+      ...(program && { program: { command: program.kind === 'shell' ? program.command : null } }),
       cluster: null,
       steps: order.script.steps.map(({ title, say }) => ({ title, say, notes: [] })),
       step: 0,
@@ -102,8 +96,7 @@ export class Drill implements Disposable {
       words: (await textsIn(language)).drill,
       dictionary: await drillDictionary(language),
     };
-    const run = this.#state.value;
-    return run.phase.kind === 'ended' ? reportText(format, run, run.phase.report, this.#seen, said) : null;
+    return reportText(format, this.#state.value, this.#seen, said);
   }
 
   /** Ends it, and deletes its `throwawayCluster`. Throws as deleting a cluster does. */
@@ -116,7 +109,7 @@ export class Drill implements Disposable {
   /** As `close`, for an app that quits: waits for no check. */
   async quit(): Promise<void> {
     this.dispose();
-    if (this.#state.value.phase.kind !== 'checking') await this.ended;
+    if (this.program || this.#state.value.phase.kind !== 'checking') await this.ended;
     // Closing saves each record, which would bring a deleted folder back.
     await this.#needs.clusters.close();
     await this.#throwAway();
@@ -135,78 +128,53 @@ export class Drill implements Disposable {
   }
 
   async #run(): Promise<void> {
-    const { signal } = this.#abort;
-    const subject = await this.#prepare();
-    await this.#startPlaygrounds(subject);
-    const workload = this.#needs.workloads.get({ kind: 'local', cluster: subject.id });
-    await workload.start(
-      { ...this.#order.script.workload, minutes: workloadLimits.minutes.max, endpoints: null },
-      { isAudited: true },
-    );
-    // The user can stop this workload and start another.
-    const id = workload.state.value.run?.id;
-    const isRunning = () => {
-      const { run } = workload.state.value;
-      return run?.id === id && run?.phase.kind === 'running';
-    };
-    const isConnecting = () => isRunning() && !workload.state.value.run?.figures?.acknowledged;
+    const trial = this.#trial;
     try {
-      const until = performance.now() + CONNECTS_WITHIN_MS;
-      while (isConnecting() && !signal.aborted) {
-        if (performance.now() > until) throw new Failure('DRILL_NOT_READY', { name: subject.cluster.name });
-        await pause(LOOK_EVERY_MS, signal);
-      }
-      for (const [index, step] of this.#order.script.steps.entries())
-        if (!(await this.#take(index, step, subject))) break;
-      this.#tell({ phase: { kind: 'checking' } });
-      await subject.endFailingDisks();
-      await this.#perform(RESTORE, subject);
-      const isBack = await subject.recovers();
-      if (!isBack) this.#note({ kind: 'expected', what: 'healthy', isMet: false });
-    } catch (error) {
-      if (isRunning()) void workload.stop();
-      throw error;
+      const subject = await this.#prepare();
+      await this.#takeSteps(subject).catch((error: unknown) => {
+        if (!trial.cutShort.aborted || this.#abort.signal.aborted) throw error;
+      });
+      this.#tell({ awaits: null });
+      const { phase, picture } = await trial.judge(subject, this.#state.value);
+      const { timeline } = subject;
+      const stories = timeline.stories.map((story) => timeline.withClients(story));
+      const seconds = (Date.now() - Date.parse(this.#state.value.startedAt)) / 1000;
+      this.#seen = { ...this.#seen, stories, picture, seconds };
+      this.#tell({ phase });
+    } finally {
+      await trial.dispose();
     }
-    // A workload that somebody stopped, or whose hour is over, has not seen all of the drill.
-    const isWhole = isRunning();
-    if (isWhole) await workload.stop();
-    const { timeline } = subject;
-    const stories = timeline.stories.map((story) => timeline.withClients(story));
-    this.#seen = { ...this.#seen, stories, picture: timelineSvg(timeline) };
-    const report = reportOf(this.#state.value, isWhole ? workload.state.value.run : null, timeline);
-    this.#tell({ phase: { kind: 'ended', report } });
   }
 
   async #prepare(): Promise<DrillCluster> {
     const { clusters, connections, timelines } = this.#needs;
-    const { script, nodes: size, etcdPath } = this.#order;
-    const { preVote, ...asked } = script.cluster;
-    const tuning = {
-      ...asked,
-      autoCompaction: null,
-      extraFlags: preVote === undefined ? [] : [`--pre-vote=${String(preVote)}`],
-    };
-    const { name } = await clusters.suggest(size, slugOf(script.title));
-    const id = await clusters.create({ name, size, etcdPath, tuning, firstPort: null }, script.title);
+    const id = await this.#trial.createCluster(this.#abort.signal);
     const connection: ConnectionRef = { kind: 'local', cluster: id };
+    const signal = AbortSignal.any([this.#abort.signal, this.#trial.cutShort]);
+    // Each call that is under way listens.
+    setMaxListeners(0, signal);
     const subject = new DrillCluster(
       id,
       clusters,
       connections.client(connection),
       timelines.of(connection),
-      this.#abort.signal,
+      signal,
     );
-    this.#tell({ cluster: { id, name, etcd: subject.cluster.version } });
+    const { name, version, nodes } = subject.cluster;
+    this.#tell({ nodes: nodes.length, cluster: { id, name, etcd: version } });
     if (!(await subject.expect('healthy'))) throw new Failure('DRILL_NOT_READY', { name });
     return subject;
   }
 
-  /** They run for as long as the cluster is there. */
-  async #startPlaygrounds({ id, signal }: DrillCluster): Promise<void> {
-    const patterns = this.#needs.patterns.get({ kind: 'local', cluster: id });
-    for (const pattern of this.#order.script.playgrounds) await patterns.start(pattern);
-    await Promise.all(patterns.value.running.map(({ pattern }) => patterns.playground(pattern).restore()));
-    signal.throwIfAborted();
+  /** Leaves the cluster whole, whatever the last step did. */
+  async #takeSteps(subject: DrillCluster): Promise<void> {
+    await this.#trial.begin(subject, (phase) => this.#tell({ phase }));
+    for (const [index, step] of this.#order.script.steps.entries())
+      if (!(await this.#take(index, step, subject))) break;
+    this.#tell({ phase: { kind: 'checking' } });
+    await subject.endFailingDisks();
+    await this.#perform(RESTORE, subject);
+    if (!(await subject.recovers())) this.#note({ kind: 'expected', what: 'healthy', isMet: false });
   }
 
   /** Whether all went as expected. */
@@ -216,10 +184,13 @@ export class Drill implements Disposable {
     subject: DrillCluster,
   ): Promise<boolean> {
     this.#tell({ step: index, phase: { kind: 'acting' } });
-    const times = repeat === 'per-follower' ? this.#order.nodes - 1 : repeat;
+    const times = repeat === 'per-follower' ? this.#state.value.nodes - 1 : repeat;
     for (let time = 0; time < times; time++) if (!(await this.#perform(actions, subject))) return false;
     subject.signal.throwIfAborted();
-    await this.#wait(seconds, subject);
+    // Once the cluster is whole again, the wait for the program's recovery takes the place of the pause.
+    const isDone =
+      this.program && index === this.#order.script.steps.length - 1 && actions.at(-1)?.expect === 'healthy';
+    if (!isDone) await this.#wait(seconds, subject);
     subject.signal.throwIfAborted();
     return true;
   }
@@ -256,7 +227,7 @@ export class Drill implements Disposable {
   /** The user can add or remove nodes between two steps, or change their etcd. */
   #noteChange({ cluster }: DrillCluster): void {
     const now = { nodes: withoutRemoved(cluster.nodes).length, etcd: cluster.version };
-    if (now.nodes !== this.#order.nodes || now.etcd !== this.#state.value.cluster?.etcd)
+    if (now.nodes !== this.#state.value.nodes || now.etcd !== this.#state.value.cluster?.etcd)
       this.#seen = { ...this.#seen, changedTo: now };
   }
 

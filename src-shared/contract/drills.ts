@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { languages } from '../language';
 import { live, procedure } from './base/procedures';
+import { yamlProblem } from './base/yaml-problem';
 import { databaseTasks, drillScript, drillSize, expectation, nodeVerbs } from './drill-script';
 import type { Cluster } from './local';
 import { failureValue } from './base/failures';
@@ -11,41 +12,8 @@ import { verdict } from './workload';
 /** Characters of a drill's YAML, at most. */
 export const MAX_DRILL_LENGTH = 32_000;
 
-/** What is wrong in a drill's YAML. `from` and `to` count characters, `line` counts from 1; `detail` is the parser's text, or what is allowed. */
-const drillProblem = v.object({
-  kind: v.picklist([
-    'syntax',
-    'unknown',
-    'missing',
-    'action',
-    'one-action',
-    'choice',
-    'min',
-    'max',
-    'whole',
-    'boolean',
-    'text',
-    'list',
-    'fields',
-    'repeat',
-    'not-a-drill',
-    'empty',
-    'too-long',
-    'too-many',
-    'value',
-    'too-complex',
-    'too-many-actions',
-  ]),
-  field: v.string(),
-  detail: v.string(),
-  from: count,
-  to: count,
-  line: count,
-});
-export type DrillProblem = v.InferOutput<typeof drillProblem>;
-
 /** `script` is null when there are problems. */
-const reading = v.object({ script: v.nullable(drillScript), problems: v.array(drillProblem) });
+const reading = v.object({ script: v.nullable(drillScript), problems: v.array(yamlProblem) });
 export type DrillReading = v.InferOutput<typeof reading>;
 
 export const drillGroups = ['own', 'crashes', 'network', 'storage', 'clients'] as const;
@@ -193,7 +161,7 @@ export const drills = {
   remove: procedure.input(v.object({ id: v.string() })).output(v.void()),
   /** The one drill that runs, or has ended and is not closed. The audience sees no drill of a program. */
   watch: live(v.object({}), v.object({ run: v.nullable(drillRun) })),
-  /** Runs a drill on a new cluster. DRILL_OPEN while another is not closed. For a command: TERMINAL_OFF and NO_SUCH_FOLDER. */
+  /** Runs a drill on a new cluster. DRILL_OPEN while another is not closed. For a program: DRILL_SEES_NO_CLIENTS, TERMINAL_OFF, and the failures of reading its folder. */
   start: procedure.input(order).output(v.void()),
   /** The latest output of the program that the engine runs for the drill. `isCut`: there was more before it. */
   output: live(v.object({}), programOutput),

@@ -31,6 +31,7 @@ const verdict = v.picklist([
   'unplanned',
   'tls',
   'not-grpc',
+  'unsettled',
   'no-evidence',
 ]);
 export type ProgramVerdict = v.InferOutput<typeof verdict>;

@@ -52,6 +52,8 @@ export const drill = {
   },
   span: ({ phase, term, isCutOff }: Span) =>
     `${phase}${isCutOff ? ', cut off' : ''}${term === null ? '' : ` · term ${term}`}`,
+  survives: 'The program survives',
   writes: 'Writes',
+  successes: 'Calls',
   failures: 'Failures',
 };

@@ -53,6 +53,8 @@ export const drill = {
   },
   span: ({ phase, term, isCutOff }) =>
     `${phases[phase]}${isCutOff ? '，已隔离' : ''}${term === null ? '' : ` · 任期 ${term}`}`,
+  survives: '程序通过演练',
   writes: '写入',
+  successes: '调用',
   failures: '失败',
 } satisfies Translation<typeof en.drill>;

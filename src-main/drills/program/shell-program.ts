@@ -1,5 +1,6 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { constants } from 'node:os';
+import { stripVTControlCharacters } from 'node:util';
 import type { ProgramOutput } from '@shared/contract/program-drills';
 import type { Disposable } from '../../base/lifecycle';
 import { type LiveValue, waitAtMost } from '../../base/live';
@@ -33,7 +34,7 @@ export class ShellProgram implements Disposable {
       isTied: true,
     });
     const print = (more: string) => {
-      const text = output.value.text + more;
+      const text = output.value.text + stripVTControlCharacters(more);
       output.value = { text: text.slice(-MAX_OUTPUT), isCut: output.value.isCut || text.length > MAX_OUTPUT };
     };
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', print);
@@ -51,8 +52,6 @@ export class ShellProgram implements Disposable {
   async dispose(): Promise<void> {
     const { pid, stdout, stderr } = this.#child;
     if (pid === undefined || this.#isClosed) return;
-    if (process.platform === 'win32')
-      spawn('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' }).on('error', () => undefined);
     signalGroup(pid, 'SIGTERM');
     await waitAtMost(this.#closed, GRACE_MS);
     signalGroup(pid, 'SIGKILL');
@@ -63,8 +62,6 @@ export class ShellProgram implements Disposable {
 }
 
 function flagsOf({ kind }: Shell): readonly string[] {
-  if (kind === 'powershell') return ['-NonInteractive', '-Command'];
-  if (kind === 'cmd') return ['/c'];
-  // There, an app gets the user's PATH only from the profile.
+  // On macOS, an app gets the user's PATH only from the profile.
   return process.platform === 'darwin' && kind !== 'other' ? ['-l', '-c'] : ['-c'];
 }

@@ -7,18 +7,15 @@ import {
   type ReportFormat,
   summaryOf,
 } from '@shared/contract/drills';
+import { outcomeOf, type ProgramReport } from '@shared/contract/program-drills';
 import type { Story } from '@shared/contract/stories';
 import { type DrillDictionary, translatedDrill } from '@shared/drill-words';
 import type { Language } from '@shared/language';
-import { inMarkdown } from '@shared/markdown';
+import { programReportIn, type Table } from '@shared/story/program-sentences';
 import { sentenceIn, titleIn } from '@shared/story/sentences';
-import { padToWidth, textWidth } from '@shared/text-width';
-import { visibleText } from '@shared/visible-text';
-import { escapeHtml } from '../../base/host/notice-page';
 import type { HostTexts } from '../../base/texts';
-
-/** Its first row has the titles. */
-type Table = readonly (readonly string[])[];
+import { htmlOf, jsonOf, junitOf, markdownOf, type Page } from './formats';
+import type { Picture } from './timeline-svg';
 
 type Words = HostTexts['drill'];
 
@@ -31,75 +28,110 @@ interface ReportLanguage {
 
 /** What the timeline showed when the drill ended. */
 export interface Seen {
-  /** SVG. */
-  readonly picture: (words: Words) => string;
+  readonly picture: Picture;
   readonly stories: readonly Story[];
   /** The last size and version of the cluster that differed from those at the start. */
   readonly changedTo: { readonly nodes: number; readonly etcd: string } | null;
+  /** How long the drill took. */
+  readonly seconds: number;
 }
+
+/** What was found, without what every report says of its drill. */
+type Result = Pick<Page, 'blocks' | 'checks'> & { readonly summary: readonly string[] };
 
 const fullStops: Readonly<Record<Language, string>> = { en: '.', 'zh-CN': '。' };
 
-const STYLE = [
-  'body{font:15px/1.5 system-ui;color:#1c1d26;background:#fff;max-width:1000px;margin:2rem auto;padding:1rem}',
-  'table{border-collapse:collapse;width:100%;margin-block:2rem}',
-  'th,td{text-align:left;vertical-align:top;padding:.4rem;border-bottom:1px #c9c9d4 solid}',
-].join('');
-
-/** A report as the text of a file. The HTML has the timeline's picture in it, and needs no other file. */
+/** The report of a run as the text of a file; null when the run has none. */
 export function reportText(
   format: ReportFormat,
-  written: DrillRun,
-  report: DrillReport,
-  { picture, stories, changedTo }: Seen,
+  run: DrillRun,
+  seen: Seen,
   said: ReportLanguage,
-): string {
+): string | null {
+  const { phase, nodes, startedAt } = run;
+  if (phase.kind !== 'ended' && phase.kind !== 'judged') return null;
+  const { changedTo } = seen;
+  const about = { title: run.title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
+  if (format === 'json') {
+    const outcome = phase.kind === 'judged' && { outcome: outcomeOf(phase.report.verdict) };
+    return jsonOf({
+      ...about,
+      ...(changedTo && { changedTo }),
+      ...outcome,
+      ...phase.report,
+      steps: run.steps,
+    });
+  }
   const { language, words, dictionary } = said;
-  const run = format === 'json' ? written : translatedDrill(written, dictionary);
-  const { title, nodes, startedAt, steps } = run;
-  const about = { title, nodes, etcd: run.cluster?.etcd ?? '', startedAt };
-  if (format === 'json')
-    return `${asciiJson({ ...about, ...(changedTo && { changedTo }), ...report, steps })}\n`;
-  const hints = report.promises.lease.outcome === 'broken' ? [words.revokedHint] : [];
+  const { title, steps } = translatedDrill(run, dictionary);
+  const result =
+    phase.kind === 'ended' ? workloadResult(phase.report, words) : programResult(phase.report, words);
   const changes = changedTo ? [words.changedTo(changedTo.nodes, changedTo.etcd)] : [];
-  const summary = words.wording.inTurn([
-    words.summary[summaryOf(report)],
-    ...hints,
-    words.about(about),
-    ...changes,
-  ]);
-  const tables = tablesOf(run, report, stories, said).filter((table) => table.length > 1);
-  if (format === 'md')
-    return `${[`# ${inMarkdown(title)}`, summary, ...tables.map(markdownOf)].join('\n\n')}\n`;
-  const head = `<meta charset="utf-8"><title>${asHtml(title)}</title><style>${STYLE}</style>`;
-  const body = `<h1>${asHtml(title)}</h1><p>${asHtml(summary)}</p>${picture(words)}${tables.map(htmlOf).join('')}`;
-  return `<!doctype html><html lang="${language}">${head}${body}</html>\n`;
+  const page: Page = {
+    title,
+    summary: words.wording.inTurn([...result.summary, words.about(about), ...changes]),
+    blocks: [...result.blocks, ...courseOf(steps, seen.stories, said)].filter(
+      (block) => typeof block === 'string' || block.length > 1,
+    ),
+    checks: result.checks,
+  };
+  if (format === 'junit') return junitOf(page, startedAt, seen.seconds);
+  return format === 'md' ? markdownOf(page) : htmlOf(page, seen.picture(words), language);
 }
 
-function tablesOf(
-  { steps }: DrillRun,
-  report: DrillReport,
+function programResult(report: ProgramReport, words: Words): Result {
+  const { inTurn } = words.wording;
+  const { outcome, reason, findings, tables, caveats } = programReportIn(words.wording, report);
+  const harms = findings.filter(({ isHarm }) => isHarm).map(({ title }) => title);
+  const failure = { type: report.verdict, message: inTurn([outcome, reason, ...harms]) };
+  return {
+    summary: [outcome, reason],
+    blocks: [...findings.map(({ title, text }) => inTurn([title, text])), ...tables, caveats],
+    checks: [{ name: words.survives, failure: report.verdict === 'survived' ? null : failure }],
+  };
+}
+
+function workloadResult(report: DrillReport, words: Words): Result {
+  const ms = (micros: number | null) => (micros === null ? '–' : `${Math.round(micros / 1000)} ms`);
+  const verdicts = promises.map((promise) => ({ name: words.promise[promise], ...report.promises[promise] }));
+  return {
+    summary: [
+      words.summary[summaryOf(report)],
+      ...(report.promises.lease.outcome === 'broken' ? [words.revokedHint] : []),
+    ],
+    blocks: [
+      [
+        words.promiseTitles,
+        ...verdicts.map(({ name, outcome, checked, wrong }) => [
+          name,
+          words.outcome[outcome],
+          String(checked),
+          String(wrong),
+        ]),
+      ],
+      [
+        words.failoverTitles,
+        ...report.failovers.map((each) => [
+          `${each.from} → ${each.to}`,
+          ...failoverFigures.map((name) => ms(each[name])),
+        ]),
+      ],
+      [words.operationTitles, operationFigures.map((name) => String(report.operations[name] ?? '–'))],
+    ],
+    checks: verdicts.map(({ name, outcome }) => ({
+      name,
+      failure: outcome === 'held' ? null : { type: outcome, message: words.outcome[outcome] },
+    })),
+  };
+}
+
+function courseOf(
+  steps: DrillRun['steps'],
   stories: readonly Story[],
   { language, words }: ReportLanguage,
 ): readonly Table[] {
   const { wording } = words;
-  const ms = (micros: number | null) => (micros === null ? '–' : `${Math.round(micros / 1000)} ms`);
   return [
-    [
-      words.promiseTitles,
-      ...promises.map((name) => {
-        const { outcome, checked, wrong } = report.promises[name];
-        return [words.promise[name], words.outcome[outcome], String(checked), String(wrong)];
-      }),
-    ],
-    [
-      words.failoverTitles,
-      ...report.failovers.map((each) => [
-        `${each.from} → ${each.to}`,
-        ...failoverFigures.map((name) => ms(each[name])),
-      ]),
-    ],
-    [words.operationTitles, operationFigures.map((name) => String(report.operations[name] ?? '–'))],
     [
       words.stepTitles,
       ...steps.map(({ title, notes }) => [
@@ -115,31 +147,4 @@ function tablesOf(
       ]),
     ],
   ];
-}
-
-/** With columns that line up, so that it reads well in a terminal, too. */
-function markdownOf(table: Table): string {
-  const [titles = [], ...rows] = table.map((row) => row.map(inMarkdown));
-  const widths = titles.map((title, column) =>
-    Math.min(70, Math.max(textWidth(title), ...rows.map((row) => textWidth(row[column] ?? '')))),
-  );
-  return [titles, widths.map((width) => '-'.repeat(width)), ...rows]
-    .map((row) => `| ${row.map((cell, column) => padToWidth(cell, widths[column] ?? 0)).join(' | ')} |`)
-    .join('\n');
-}
-
-function asHtml(text: string): string {
-  return escapeHtml(visibleText(text));
-}
-
-function htmlOf([titles = [], ...rows]: Table): string {
-  const rowOf = (cells: readonly string[], tag: string) =>
-    `<tr>${cells.map((cell) => `<${tag}>${asHtml(cell)}</${tag}>`).join('')}</tr>`;
-  return `<table>${rowOf(titles, 'th')}${rows.map((row) => rowOf(row, 'td')).join('')}</table>`;
-}
-
-/** A report is printed to terminals, and JSON itself leaves many of their control characters as they are. */
-function asciiJson(value: unknown): string {
-  const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  return JSON.stringify(value, null, 2).replace(/[^\n -~]/g, escaped);
 }

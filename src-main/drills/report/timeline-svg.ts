@@ -22,16 +22,29 @@ const fills: Readonly<Record<Phase | 'cutOff' | 'writes' | 'ink', string>> = {
   ink: '#1c1d26',
 };
 
-/** All of a timeline as a picture that needs no script: its lanes, and below them the writes and failures. */
-export function timelineSvg(timeline: Timeline): (words: HostTexts['drill']) => string {
+/** SVG that needs no script. */
+export type Picture = (words: HostTexts['drill']) => string;
+
+/** How much succeeded and failed in a period. All bars of a picture have one unit. */
+export type Bar = Period & { readonly succeeded: number; readonly failed: number };
+
+/** All of a timeline: its lanes, and below them a program's `calls`, or else the workload's writes, and the failures. */
+export function timelineSvg(timeline: Timeline, calls?: readonly Bar[]): Picture {
   const frame = { from: timeline.moments[0]?.at ?? 0, to: timeline.end, pixels: WIDTH / 2 };
-  const picture = timeline.picture(frame);
-  return (words) => drawn(frame, picture, words);
+  const { lanes, clients } = timeline.picture(frame);
+  const writes = (clients ?? []).map((bar) => ({
+    ...bar,
+    succeeded: bar.writesPerSecond,
+    failed: bar.failedPerSecond,
+  }));
+  return (said) =>
+    drawn(frame, lanes, { name: calls ? said.successes : said.writes, all: calls ?? writes }, said);
 }
 
 function drawn(
   frame: Period,
-  { lanes, clients }: ReturnType<Timeline['picture']>,
+  lanes: ReturnType<Timeline['picture']>['lanes'],
+  load: { readonly name: string; readonly all: readonly Bar[] },
   said: HostTexts['drill'],
 ): string {
   const xOf = (at: number) =>
@@ -56,10 +69,10 @@ function drawn(
       return box(span, row * ROW, BAND, fills[look], text) + words;
     }),
   ]);
-  const max = Math.max(1, ...(clients ?? []).flatMap((bar) => [bar.writesPerSecond, bar.failedPerSecond]));
-  const bars = (name: string, figure: 'writesPerSecond' | 'failedPerSecond', row: number, fill: string) => [
+  const max = load.all.reduce((most, bar) => Math.max(most, bar.succeeded, bar.failed), 1);
+  const bars = (name: string, figure: 'succeeded' | 'failed', row: number, fill: string) => [
     label(name, 0, row),
-    ...(clients ?? []).map((bar) => {
+    ...load.all.map((bar) => {
       const height = Math.ceil((bar[figure] / max) * BAND);
       return box(bar, row * ROW + BAND - height, height, fill);
     }),
@@ -71,8 +84,8 @@ function drawn(
   );
   const parts = [
     ...bands,
-    ...bars(said.writes, 'writesPerSecond', lanes.length, fills.writes),
-    ...bars(said.failures, 'failedPerSecond', lanes.length + 1, fills.down),
+    ...bars(load.name, 'succeeded', lanes.length, fills.writes),
+    ...bars(said.failures, 'failed', lanes.length + 1, fills.down),
     ...axis,
   ];
   return element(

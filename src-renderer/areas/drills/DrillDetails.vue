@@ -1,14 +1,11 @@
 <script setup lang="ts">
 import { Copy, Play, Presentation, Trash2 } from '@lucide/vue';
-import {
-  type DrillProblem,
-  type DrillReading,
-  type ListedDrill,
-  MAX_DRILL_LENGTH,
-} from '@shared/contract/drills';
+import type { YamlProblem } from '@shared/contract/base/yaml-problem';
+import { type DrillReading, type ListedDrill, MAX_DRILL_LENGTH } from '@shared/contract/drills';
 import { translatedDrill } from '@shared/drill-words';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { usePendingActions } from '../../actions/pending-actions';
+import { problemText } from '../../i18n/problem-text';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { useEtcdOptions } from '../../toolchain/etcd-options';
@@ -45,7 +42,7 @@ const yaml = computed({
   },
 });
 
-const tooLong: DrillProblem = {
+const tooLong: YamlProblem = {
   kind: 'too-long',
   field: 'YAML',
   detail: String(MAX_DRILL_LENGTH),
@@ -71,7 +68,6 @@ const script = computed(() => {
   const written = reading.value?.script;
   return written ? translatedDrill(written, drills.dictionary) : null;
 });
-const problemText = (problem: DrillProblem) => t(`drills.problem.${problem.kind}`, problem);
 const assistant: Assistant = {
   complete: wordsAfter,
   check: async (text) =>

@@ -1,12 +1,10 @@
 <script setup lang="ts">
-import { Download, Presentation, Trash2 } from '@lucide/vue';
+import { Presentation, Trash2 } from '@lucide/vue';
 import {
   type DrillReport,
   type DrillRun,
   failoverFigures,
   operationFigures,
-  reportFormats,
-  summaryOf,
   throwawayCluster,
 } from '@shared/contract/drills';
 import { computed, ref } from 'vue';
@@ -22,6 +20,10 @@ import UiFailure from '../../ui/UiFailure.vue';
 import { formatMicros, formatNumber } from '../../words/format';
 import DrillPromises from './DrillPromises.vue';
 import DrillSteps from './DrillSteps.vue';
+import { phaseText } from './facts';
+import ProgramOutput from './ProgramOutput.vue';
+import ProgramReport from './ProgramReport.vue';
+import ReportDownloads from './ReportDownloads.vue';
 import { useDrills } from './store';
 
 /** A drill under way, and its report. */
@@ -57,7 +59,7 @@ function hintOn({ outcome, promises }: DrillReport): string | undefined {
         <p class="mr-auto text-ink-muted">
           {{ run.cluster && t('drills.on', { n: run.nodes, etcd: run.cluster.etcd }) }}
         </p>
-        <UiButton :icon="Presentation" :disabled="!run.cluster" @click="drills.present">{{
+        <UiButton v-if="!run.program" :icon="Presentation" :disabled="!run.cluster" @click="drills.present">{{
           t('members.stage.present')
         }}</UiButton>
         <UiButton
@@ -72,17 +74,20 @@ function hintOn({ outcome, promises }: DrillReport): string | undefined {
       <UiBanner
         v-else-if="run.phase.kind === 'ended'"
         :tone="tones[run.phase.report.outcome]"
-        :title="t(`drills.summary.${summaryOf(run.phase.report)}`)"
+        :title="phaseText(run)"
         :text="hintOn(run.phase.report)"
       />
-      <UiBanner v-else tone="info" :title="t(`drills.phase.${run.phase.kind}`)">
+      <UiBanner v-else-if="run.phase.kind !== 'judged'" tone="info" :title="phaseText(run)">
         <template #actions>
           <UiButton size="sm" :disabled="run.phase.kind !== 'waiting'" @click="drills.next">{{
             t('drills.nextStep')
           }}</UiButton>
         </template>
       </UiBanner>
-      <div class="grid items-start gap-6" :class="report ? '@min-[860px]:grid-cols-[3fr_2fr]' : ''">
+      <div
+        class="grid items-start gap-6"
+        :class="report || run.phase.kind === 'judged' ? '@min-[860px]:grid-cols-[3fr_2fr]' : ''"
+      >
         <section
           v-if="report"
           class="flex min-w-0 flex-col gap-5 rounded-xl border border-line bg-surface p-4"
@@ -116,21 +121,20 @@ function hintOn({ outcome, promises }: DrillReport): string | undefined {
               </tr>
             </tbody>
           </table>
-          <div class="flex flex-wrap gap-2">
-            <UiButton
-              v-for="format in reportFormats"
-              :key="format"
-              size="sm"
-              :icon="Download"
-              @click="drills.saveReport(format)"
-              >{{ t(`drills.format.${format}`) }}</UiButton
-            >
-          </div>
+          <ReportDownloads />
         </section>
-        <DrillSteps
-          :steps="run.steps"
-          :current="['acting', 'waiting', 'failed'].includes(run.phase.kind) ? run.step : undefined"
-        />
+        <ProgramReport v-else-if="run.phase.kind === 'judged'" :report="run.phase.report" />
+        <div class="flex min-w-0 flex-col gap-4">
+          <DrillSteps
+            :steps="run.steps"
+            :current="['acting', 'waiting', 'failed'].includes(run.phase.kind) ? run.step : undefined"
+          />
+          <ProgramOutput
+            v-if="run.program?.command"
+            :command="run.program.command"
+            :started-at="run.startedAt"
+          />
+        </div>
       </div>
     </div>
     <UiConfirm

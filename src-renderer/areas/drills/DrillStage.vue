@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ArrowLeft, ArrowRight, ListChecks } from '@lucide/vue';
 import type { ConnectionRef } from '@shared/contract/base/connection-ref';
-import { latestPage, summaryOf } from '@shared/contract/drills';
+import { isOver, latestPage } from '@shared/contract/drills';
 import { computed, onScopeDispose, watchEffect } from 'vue';
 import { registerCommands } from '../../actions/commands';
 import { failureSentence } from '../../i18n/failure-text';
@@ -11,6 +11,7 @@ import { openArea } from '../../navigation/shown-area';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import DrillNotes from './DrillNotes.vue';
 import DrillPromises from './DrillPromises.vue';
+import { phaseText } from './facts';
 import { useDrills } from './store';
 
 /** The step of a drill, below the ring of its cluster. Going back shows an earlier step again; it undoes nothing. */
@@ -28,7 +29,7 @@ const step = computed(() =>
     : undefined,
 );
 const isLookingBack = computed(() => run.value !== null && page.value < latestPage(run.value));
-const isOver = computed(() => !isLookingBack.value && ['ended', 'failed'].includes(phase.value.kind));
+const showsEnd = computed(() => !isLookingBack.value && isOver(phase.value));
 const nextText = computed(() =>
   isLookingBack.value
     ? t('drills.forward')
@@ -81,16 +82,16 @@ registerCommands(() =>
         <DrillNotes class="text-[0.8em]" :notes="step.notes" :awaits="isLookingBack ? null : run.awaits" />
       </template>
       <template v-else-if="phase.kind === 'ended'">
-        <h3 class="text-[1.2em] font-semibold">{{ t(`drills.summary.${summaryOf(phase.report)}`) }}</h3>
+        <h3 class="text-[1.2em] font-semibold">{{ phaseText(run) }}</h3>
         <DrillPromises class="pt-[0.3em] text-[0.75em] @min-[800px]:grid-cols-2" :report="phase.report" />
       </template>
       <p v-else-if="phase.kind === 'failed' && phase.failure" class="text-danger">
         {{ failureSentence(phase.failure) }}
       </p>
-      <p v-else>{{ t(`drills.phase.${phase.kind}`) }}</p>
+      <p v-else>{{ phaseText(run) }}</p>
     </div>
     <div v-if="!isAudience" class="flex shrink-0 flex-col items-end justify-end gap-2 text-base">
-      <UiButton v-if="isOver" variant="primary" @click="openArea('drills')">{{
+      <UiButton v-if="showsEnd" variant="primary" @click="openArea('drills')">{{
         t('drills.openReport')
       }}</UiButton>
       <UiButton

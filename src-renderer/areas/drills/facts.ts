@@ -1,4 +1,5 @@
-import type { DrillResult } from '@shared/contract/drills';
+import { type DrillResult, type DrillRun, summaryOf } from '@shared/contract/drills';
+import { outcomeOf } from '@shared/contract/program-drills';
 import { t } from '../../i18n/text';
 import { formatDateTime } from '../../words/format';
 
@@ -13,4 +14,13 @@ export function resultText({ summary, at, nodes, etcd }: DrillResult): string {
     at: formatDateTime(at),
     on: t('drills.on', { n: nodes, etcd }),
   });
+}
+
+/** What a drill is doing, or how it ended. */
+export function phaseText({ phase, program }: DrillRun): string {
+  const { kind } = phase;
+  if (kind === 'ended') return t(`drills.summary.${summaryOf(phase.report)}`);
+  if (kind === 'judged') return t(`story.program.outcome.${outcomeOf(phase.report.verdict)}`);
+  if (program && (kind === 'preparing' || kind === 'checking')) return t(`program.phase.${kind}`);
+  return t(`drills.phase.${kind}`);
 }

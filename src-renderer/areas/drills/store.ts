@@ -51,6 +51,15 @@ export const useDrills = defineStore('drills', () => {
     showCluster();
     startPresenting();
   }
+  /** Throws as `drills.start`. */
+  async function begin(order: DrillOrder): Promise<void> {
+    onCluster = order.isStepwise ? present : showCluster;
+    await engine.drills.start(order).catch((error: unknown) => {
+      // The next cluster may be that of another window's drill.
+      onCluster = null;
+      throw error;
+    });
+  }
 
   return {
     run,
@@ -58,16 +67,8 @@ export const useDrills = defineStore('drills', () => {
     drafts,
     chosen: keptOverReload('drills.chosen', v.string(), 'kill-leader'),
     present,
-    start: (order: DrillOrder) => {
-      onCluster = order.isStepwise ? present : showCluster;
-      return act('start drill', () =>
-        engine.drills.start(order).catch((error: unknown) => {
-          // The next cluster may be that of another window's drill.
-          onCluster = null;
-          throw error;
-        }),
-      );
-    },
+    begin,
+    start: (order: DrillOrder) => act('start drill', () => begin(order)),
     next: () => act('next step', () => engine.drills.next({ after: run.value?.step ?? 0 })),
     turnPage: (by: -1 | 1) => engine.drills.turnPage({ by }).catch(announceFailure),
     close: () => act('close drill', () => engine.drills.close()),
@@ -75,7 +76,7 @@ export const useDrills = defineStore('drills', () => {
     saveReport: (format: ReportFormat) =>
       act('save report', async () =>
         download(
-          `drill-report.${format}`,
+          `drill-report.${format === 'junit' ? 'xml' : format}`,
           (await engine.drills.report({ format, language: spoken().language })) ?? '',
         ),
       ),

@@ -1,1 +1,21 @@
-export default {};
+export default {
+  open: '运行我的程序…',
+  title: '运行我的程序',
+  about: 'Quorate 会启动集群和你的程序，执行演练的各个步骤，并报告程序遇到的情况。',
+  command: '命令',
+  commandHint: '程序从 ETCD_ENDPOINTS 获取端点，并且必须持续运行，直到演练将其结束。',
+  noCommand: '请输入启动程序的命令。',
+  folder: '文件夹',
+  folderHint: '命令在此文件夹中运行。如果其中有 quorate.yaml，集群将按该文件创建。',
+  noFolder: '请输入程序所在的文件夹。',
+  drill: '演练',
+  gone: '此演练已不存在，请另选一个。',
+  run: '运行',
+  phase: {
+    preparing: '正在启动集群…',
+    checking: '正在等待你的程序恢复…',
+  },
+  output: '程序的输出',
+  noOutput: '暂无输出。',
+  isCut: '仅保留输出的末尾部分。',
+};
