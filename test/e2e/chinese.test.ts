@@ -21,7 +21,17 @@ afterAll(() => home.dispose());
 const HAN = /\p{Script=Han}/u;
 
 it('each area has no English and no clipped text in Chinese', async () => {
-  for (const area of ['Cluster', 'Keys', 'Watch', 'Leases', 'Access', 'Patterns', 'Drills', 'Replay']) {
+  for (const area of [
+    'Cluster',
+    'Keys',
+    'Watch',
+    'Leases',
+    'Access',
+    'Patterns',
+    'Drills',
+    'Replay',
+    'Clients',
+  ]) {
     await openArea(app.page, area);
     if (area === 'Drills') await app.page.getByRole('heading', { name: 'Kill the leader' }).waitFor();
     expect.soft(await flawsInChinese(app.page), area).toEqual([]);
