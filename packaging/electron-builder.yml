@@ -12,6 +12,7 @@ files:
 extraResources:
   - LICENSE
   - THIRD-PARTY-NOTICES
+  - quorate.schema.json
 # The terminal's native module is prebuilt for every Electron. The system cannot load it from inside an archive.
 asarUnpack: node_modules/@lydell/**
 npmRebuild: false

@@ -26,7 +26,7 @@ export const clusters = {
     down: '停止本地集群',
     delete: '删除集群及其数据',
     force: '即使节点的文件已被删除、它可能持有某些键的最后一份数据，也结束它',
-    name: '本地集群的名称；只有一个在运行时可省略',
+    name: '本地集群的名称；在其 quorate.yaml 所在的文件夹中，或只有一个在运行时可省略',
     node: 'leader、follower 或节点名称',
     nodeToBringBack: '节点名称，或它之前的角色：leader 或 follower',
     kill: '杀死节点，模拟崩溃',

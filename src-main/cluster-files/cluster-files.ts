@@ -1,5 +1,4 @@
-import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import type { Checkpoint } from '@shared/contract/checkpoints';
 import type {
   BuildOrder,
   BuiltCluster,
@@ -22,6 +21,7 @@ type Needs = FillNeeds &
   ReadNeeds & {
     readonly sources: Pick<Sources, 'open' | 'recognise'>;
     readonly toolchain: Pick<Toolchain, 'state' | 'rescan' | 'resolve'>;
+    readonly checkpointsIn: (clusterFolder: string) => Promise<Checkpoint[]>;
   };
 
 interface Order extends Omit<BuildOrder, 'path'> {
@@ -118,8 +118,7 @@ export class ClusterFiles {
   }
 
   async #remove({ id, name, folder }: Cluster): Promise<void> {
-    const files = await readdir(join(folder, 'checkpoints')).catch(() => []);
-    const checkpoints = files.flatMap((file) => /^(.*)\.db$/.exec(file)?.[1] ?? []);
+    const checkpoints = (await this.needs.checkpointsIn(folder)).map((each) => each.name);
     if (checkpoints.length > 0) throw new Failure('CLUSTER_HAS_CHECKPOINTS', { name, checkpoints });
     await this.needs.clusters.remove(id, name);
   }

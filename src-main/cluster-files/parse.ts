@@ -31,6 +31,7 @@ export function parseClusterFile(yaml: string): Parsed {
   // The library's check for repeated names takes quadratic time.
   const document = parseDocument(deepAt === null ? yaml : '', {
     schema: 'failsafe',
+    resolveKnownTags: false,
     merge: true,
     uniqueKeys: false,
     stringKeys: true,

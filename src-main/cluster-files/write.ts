@@ -5,7 +5,7 @@ import { KEYS_FILE } from '@shared/contract/cluster-files';
 import { type Cluster, type ClusterTuning, defaultTuning } from '@shared/contract/local';
 import { withoutRemoved } from '@shared/contract/nodes';
 import { minorName } from '@shared/etcd/versions';
-import { stringify } from 'yaml';
+import { Scalar, stringify } from 'yaml';
 import type { KeyValue } from './blueprint';
 import { isForFiles } from './flags';
 import { writtenPermission } from './permissions';
@@ -41,12 +41,15 @@ export function clusterYaml(
     users: usersOf(users, security !== 'mutual-tls'),
     keys: keys ? keysOf(keys) : [KEYS_FILE],
   };
-  return stringify(file, { lineWidth: 0, merge: true, aliasDuplicateObjects: false });
+  return stringify(file, { lineWidth: 0, aliasDuplicateObjects: false });
 }
 
 /** Nothing is written for an empty one. */
-function mapOf(entries: readonly (readonly [string, unknown])[]): Map<string, unknown> | undefined {
-  return entries.length > 0 ? new Map(entries) : undefined;
+function mapOf(entries: readonly (readonly [string, unknown])[]): Map<unknown, unknown> | undefined {
+  // Without quotes, this name would be read as a merge.
+  const quoted = (name: string) =>
+    name === '<<' ? Object.assign(new Scalar(name), { type: Scalar.QUOTE_DOUBLE }) : name;
+  return entries.length > 0 ? new Map(entries.map(([name, value]) => [quoted(name), value])) : undefined;
 }
 
 function tuningOf({ extraFlags, ...settings }: ClusterTuning) {

@@ -38,7 +38,7 @@ it('the .deb has a menu entry with its icon, the licences and an AppArmor profil
   expect(entry).toContain(`Exec=${APP}`);
   const icon = /^Icon=(.*)$/m.exec(entry)?.[1];
   expect(existsSync(`/usr/share/icons/hicolor/256x256/apps/${icon}.png`)).toBe(true);
-  for (const name of ['LICENSE', 'THIRD-PARTY-NOTICES'])
+  for (const name of ['LICENSE', 'THIRD-PARTY-NOTICES', 'quorate.schema.json'])
     expect(text(`/opt/Quorate/resources/${name}`)).toBe(text(name));
   expect(existsSync('/opt/Quorate/LICENSES.chromium.html')).toBe(true);
   expect(text('/opt/Quorate/resources/apparmor-profile')).toMatch(new RegExp(`"${APP}".*\\s+userns,`));

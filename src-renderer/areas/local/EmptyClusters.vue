@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Cable, Plus } from '@lucide/vue';
 import { DEFAULT_SIZE } from '@shared/local/defaults';
+import { runCommand } from '../../actions/commands';
 import { t } from '../../i18n/text';
 import UiButton from '../../ui/buttons/UiButton.vue';
 import { useRemotes } from '../../connection/remotes';
@@ -38,6 +39,7 @@ const toolchain = useToolchain();
         {{ t('local.empty.create') }}
       </UiButton>
       <UiButton @click="clusters.openCreate()">{{ t('local.empty.customise') }}</UiButton>
+      <UiButton @click="runCommand('clusterFiles.open')">{{ t('clusterFiles.open.command') }}</UiButton>
     </div>
     <div
       class="mt-4 flex w-full max-w-[660px] flex-wrap items-center gap-x-4 gap-y-2 rounded-lg border border-line-strong bg-surface px-4 py-3 text-left"

@@ -1,1 +1,58 @@
-export default {};
+import type { Translation } from '@shared/language';
+import type en from '../en/clusterFiles';
+
+export default {
+  open: {
+    command: '打开集群文件…',
+    title: '打开集群文件',
+    text: '按 quorate.yaml 中的节点、键和用户构建本地集群。',
+    file: '集群文件',
+    fileHint: '文件或其所在文件夹的路径。',
+    uploaded: '已上传 {name}。',
+    problems: '无法使用此文件',
+    defaultEtcd: '默认版本',
+    password: '{name} 对应的密码',
+    download: '下载 etcd {version}',
+    built: {
+      current: '“{name}”是从此文件构建的。',
+      changed: '构建“{name}”之后，此文件已更改。',
+      'half-built': '“{name}”的构建被中断，可能缺少键或用户。',
+    },
+    submit: { read: '读取文件', build: '构建集群', show: '显示集群' },
+  },
+  facts: {
+    name: '名称',
+    nodes: '节点',
+    etcd: 'etcd',
+    security: '安全',
+    extraFlags: '额外参数',
+    keys: '键',
+    imports: '导入',
+    users: '用户',
+    roles: '角色',
+  },
+  rebuild: {
+    action: '重建…',
+    title: '重建 {name}？',
+    text: '集群及其数据将被删除，然后从文件重新构建。此操作无法撤销。',
+    submit: '删除并重建',
+  },
+  save: {
+    action: '另存为文件…',
+    command: '将集群另存为文件…',
+    title: '将 {name} 另存为文件',
+    text: '“quorate up”可从此文件构建相同的集群。文件用变量代替每个密码。',
+    noAccounts: '未包含用户和角色。只有集群运行且以 root 身份登录时才能读取它们。',
+    dropped: '未包含 {flag}，因为文件不能设置它。',
+    withKeys: '包含键',
+    prefix: '仅限以此开头的键',
+    badPrefix: '反斜杠必须写两次，或后跟 x 和两位十六进制数字。',
+    keys: '没有键 | {n} 个键',
+    withLeased: '包含带租约的键',
+    leasedHint: '它们通常属于正在运行的程序。从文件构建后，它们永不过期。',
+    secrets: '任何拿到文件的人都能读取它们。提交文件前请换一个前缀。',
+    separate: '这些键需要单独的文件',
+    separateText: '请将 {name} 保存到集群文件所在的文件夹，集群文件会导入它。',
+    submit: '保存 {name}',
+  },
+} satisfies Translation<typeof en>;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Cable, ChevronsUpDown, FileArchive, List, Plus } from '@lucide/vue';
+import { Cable, ChevronsUpDown, FileArchive, FileCog, List, Plus } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import { registerCommands, runCommand } from '../../actions/commands';
 import { t } from '../../i18n/text';
@@ -82,6 +82,13 @@ const items = computed<readonly MenuItem[]>(() => {
       label: t('local.header.new'),
       icon: Plus,
       run: () => void runCommand('local.new'),
+    },
+    {
+      kind: 'item',
+      id: 'openClusterFile',
+      label: t('clusterFiles.open.command'),
+      icon: FileCog,
+      run: () => void runCommand('clusterFiles.open'),
     },
     {
       kind: 'item',

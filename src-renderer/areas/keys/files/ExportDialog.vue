@@ -22,7 +22,7 @@ import UiDialog from '../../../ui/overlays/UiDialog.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { withMarks } from '../../../values/key-text';
 import { formatNumber, shortenedToEnd } from '../../../words/format';
-import { useAnswer } from './answer';
+import { useAnswer } from '../../../rpc/answer';
 
 /** Asks for the format and about secrets, starts the export, and shows it until it is done. */
 const { source } = defineProps<{ connection: ConnectionRef; source: ConnectionSource }>();

@@ -5,7 +5,7 @@ import { pickKeyFile } from '../../../app/key-files';
 import { uploadFile } from '../../../app/upload';
 import { t } from '../../../i18n/text';
 import { engine } from '../../../rpc/engine';
-import { useAnswer } from './answer';
+import { useAnswer } from '../../../rpc/answer';
 
 /** A file that was read without a failure. The source has all its keys. */
 export interface ChosenFile {

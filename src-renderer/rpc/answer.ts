@@ -1,5 +1,5 @@
 import { computed, shallowRef, watch } from 'vue';
-import { readAgainOnReconnect } from '../../../rpc/read-again';
+import { readAgainOnReconnect } from './read-again';
 
 interface Outcome<Answer> {
   readonly answer?: Answer;
