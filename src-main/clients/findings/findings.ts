@@ -1,5 +1,5 @@
 import type { ClientFinding } from '@shared/contract/client-findings';
-import type { Health } from '@shared/contract/health';
+import type { Health, MemberHealth } from '@shared/contract/health';
 import type { Disposable } from '../../base/lifecycle';
 import type { SeenConnection, TrafficReport } from '../../local/relay/traffic';
 import { Conduct, type Moment, type OwnTraffic } from './conduct';
@@ -16,9 +16,13 @@ export interface FindingsOptions {
   readonly isRunning: (pid: number) => boolean;
 }
 
+interface ClusterHealth extends Pick<Health, 'headline' | 'vacancy' | 'leader'> {
+  readonly members: readonly Pick<MemberHealth, 'name' | 'isUp'>[];
+}
+
 /** The cluster at the time of a report. */
 export interface Circumstances {
-  readonly health: Pick<Health, 'headline' | 'vacancy' | 'leader' | 'members'> | null;
+  readonly health: ClusterHealth | null;
   /** With their client ports. */
   readonly nodes: readonly { readonly name: string; readonly port: number }[];
   /** The processes that the user has cut off or slowed down. */
@@ -145,7 +149,7 @@ export class Findings implements Disposable {
 const noTraffic = (): OwnTraffic => ({ connections: [], watches: [], leases: [], calls: [] });
 
 /** What is known of the time before the first report. Unless an election tells, the cluster may have been down until now. */
-function outagesBefore(now: number, health: Circumstances['health']): Outage[] {
+function outagesBefore(now: number, health: ClusterHealth | null): Outage[] {
   const headline = health?.headline;
   if (headline?.kind !== 'elected') return [{ from: now, to: now }];
   const to = Date.parse(headline.at);
