@@ -19,6 +19,7 @@ import { type Screen, screens } from './screens';
 import { ServedApp, WINDOW } from './app/served-app';
 import { backupScreens } from './backup-screens';
 import { checkpointScreens } from './checkpoint-screens';
+import { clientScreens } from './client-screens';
 import { healthScreens } from './health-screens';
 import { metricsScreens } from './metrics-screens';
 import { snapshotScreens } from './snapshot-screens';
@@ -49,6 +50,7 @@ const OF_DOCS = [
   ['health', 'light'],
   ['storage', 'light'],
   ['upgrade', 'light'],
+  ['clients', 'light'],
 ] as const;
 
 const OF_CHINESE_README = [
@@ -59,6 +61,7 @@ const OF_CHINESE_README = [
 
 const upkeep = [
   ...screens.slice(0, screens.findIndex(({ name }) => name === 'cluster') + 1),
+  ...clientScreens,
   ...usageScreens,
   ...checkpointScreens,
   ...backupScreens,
