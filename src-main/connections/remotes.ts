@@ -198,6 +198,12 @@ export class RemoteConnections implements Disposable {
     return { ...specOf(settings, password), ...(await link.forHelpers(record.endpoints)) };
   }
 
+  /** Its settings for another program, which reads certificates only as plain PEM. NOT_FOUND. */
+  forPrograms(id: string): ConnectionSpec<null> {
+    const { record } = this.#get(id);
+    return specOf({ ...record, tls: this.#pemFiles.inPem(record.tls) }, null);
+  }
+
   /** What a shell needs for it: see `remoteShell`. NOT_FOUND for the connection or the member. */
   async shell(id: string, member: string | null): Promise<ConnectionShell> {
     const remote = this.#get(id);

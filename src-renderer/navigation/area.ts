@@ -57,6 +57,8 @@ export interface Area {
   readonly keyAccess?: { readonly holders: Component; readonly service: Component };
   /** What the area adds to the view of every cluster. */
   readonly ofCluster?: {
+    /** A button in the header. */
+    readonly inHeader?: Component;
     /** Renders nothing when there is nothing to show. */
     readonly belowRing?: Component;
     /** Called in the view's setup: entries at the top of the cluster's menu. */

@@ -16,7 +16,7 @@ const COMMANDS = {
   connect: ['connection.new'],
   remove: ['local.remove', 'connection.remove', 'keys.remove'],
   tuning: ['local.tuning'],
-  credentials: ['local.credentials', 'local.signIn', 'area.access'],
+  credentials: ['snippets.connect', 'local.signIn', 'area.access'],
   space: ['storage.show', 'storage.compact', 'storage.defragment', 'usage.scan'],
   defragment: ['storage.defragment'],
   compact: ['storage.compact'],

@@ -27,6 +27,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
   patterns: 'find timeLeft',
   routes: 'sshHosts trustHostKey',
   settings: 'preferences.set update',
+  snippets: 'connect export',
   snapshots: 'clone close open',
   storage: 'compareHashes current gains revisions',
   sources: 'count download export findSecret inspect recognise upload',

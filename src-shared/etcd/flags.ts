@@ -106,7 +106,7 @@ function isTrue(value: string | null): boolean {
 
 /** A flag for a version that may have dropped it. */
 function forNewer(text: string, version: string): string | null {
-  const { name, value } = parts(text);
+  const { name, value } = flagParts(text);
   if (name === V2_PHASE && value === 'not-yet' && compareMinors(version, '3.6') >= 0) return null;
   const dropped = droppedFlags.get(name);
   if (!dropped || compareMinors(version, dropped.since) < 0) return text;
@@ -118,7 +118,7 @@ function forNewer(text: string, version: string): string | null {
 
 /** A flag for a version that may not know it yet. etcd can be downgraded as far as 3.5. */
 function forOlder(text: string, version: string): string | null {
-  const { name, value } = parts(text);
+  const { name, value } = flagParts(text);
   const [gateName = '', isOn = null] = name === GATES ? (value ?? '').split('=') : [];
   if (compareMinors(version, '3.7') < 0 && GATES_SINCE_37.includes(gateName)) return null;
   if (compareMinors(version, '3.6') >= 0) return text;
@@ -132,19 +132,20 @@ function forOlder(text: string, version: string): string | null {
 const written = (name: string, value: string | null) => (value === null ? `--${name}` : `--${name}=${value}`);
 
 function splitGates(text: string): readonly string[] {
-  const { name, value } = parts(text);
+  const { name, value } = flagParts(text);
   return name === GATES && value ? value.split(',').map((each) => written(GATES, each)) : [text];
 }
 
 /** etcd takes all feature gates in one flag. */
 function joinGates(flags: readonly string[]): readonly string[] {
-  const gates = flags.filter((each) => parts(each).name === GATES);
+  const gates = flags.filter((each) => flagParts(each).name === GATES);
   if (gates.length < 2) return flags;
-  const all = gates.map((each) => parts(each).value ?? '').join(',');
+  const all = gates.map((each) => flagParts(each).value ?? '').join(',');
   return [...flags.filter((each) => !gates.includes(each)), `--${GATES}=${all}`];
 }
 
-function parts(text: string): { readonly name: string; readonly value: string | null } {
+/** The name of a flag without its dashes, and what follows its `=`. */
+export function flagParts(text: string): { readonly name: string; readonly value: string | null } {
   const [, name = '', value = null] = /^--?([^=]*)(?:=(.*))?$/s.exec(text) ?? [];
   return { name, value };
 }

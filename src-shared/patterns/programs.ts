@@ -37,7 +37,8 @@ export function fillProgram(source: string, language: ProgramLanguage, values: P
 
 const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-const QUOTE: Record<ProgramLanguage, (text: string) => string> = {
+/** A text as a literal of each language. */
+export const QUOTE: Record<ProgramLanguage, (text: string) => string> = {
   // Go refuses a byte order mark inside a file.
   go: (text) => JSON.stringify(text).replace(/\ufeff/g, escaped),
   python: (text) => JSON.stringify(text),

@@ -33,10 +33,15 @@ it.each([
     await keyboard.command('Stop workload');
     await workload.getByText(/^[1-9][\d,]* operations acknowledged in /).waitFor();
 
-    await keyboard.command('Show credentials of cluster…');
-    await page.getByRole('button', { name: 'Copy as .env' }).waitFor();
-    await page.getByRole('button', { name: 'Copy as .env' }).click();
-    await page.getByText('Copied the variables for etcdctl').first().waitFor();
+    await keyboard.command('Connect your program…');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('ETCD_ENDPOINTS=').waitFor();
+    if (security === 'Password') {
+      await dialog.getByRole('switch', { name: 'Include the password' }).click();
+      await dialog.getByText(/^ETCDCTL_PASSWORD=/).waitFor();
+    }
+    await dialog.getByRole('button', { name: 'Copy', exact: true }).click();
+    await page.getByText('Copied').first().waitFor();
     await page.keyboard.press('Escape');
     await keyboard.command('New cluster…');
     await page.getByText('Advanced').click();

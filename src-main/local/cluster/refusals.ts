@@ -1,8 +1,9 @@
 import type { HostAction } from '@shared/contract/base/reasons';
+import { clusterArgument } from '@shared/etcd/node-flags';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { folderHolder } from '../process/folder-holder';
-import { clusterArgument, portIn } from '../process/plan';
+import { portIn } from '../process/plan';
 import { portHolder } from '../process/port-holder';
 import { takenPort } from '../process/ports';
 import { flagValue, hasArgument } from '../process/process-entry';

@@ -1,25 +1,7 @@
-import type { ClusterTuning } from '@shared/contract/local';
 import { type ClusterSecurity, hasTls } from '@shared/contract/local-security';
+import { nodeFlags } from '@shared/etcd/node-flags';
 import type { ClusterRecord, NodeRecord } from '../record/record';
-import { flagName } from '../record/tuning';
 import { CERTIFICATE_FLAG } from './peer-tls';
-
-/** No page has this origin: browsers refuse port 1 (Fetch standard, "bad port"). */
-const NOBODYS_ORIGIN = 'http://127.0.0.1:1';
-
-const GATEWAY = 'enable-grpc-gateway';
-
-/**
- * Keeps web pages out. By default etcd answers HTTP requests of every page in the user's browser, under any name that
- * points here. CORS alone does not help: it hides an answer from a page, but the gateway carries out the write first.
- * So the gateway is off, and the rest (/health, /metrics, /version) answers only to our names and to no origin. gRPC
- * is not affected. etcd refuses an empty --cors. A user who wants one of them gives the flag, which then replaces ours.
- */
-const CLOSED_TO_PAGES = [
-  [GATEWAY, 'false'],
-  ['host-whitelist', '127.0.0.1,localhost'],
-  ['cors', NOBODYS_ORIGIN],
-] as const;
 
 /** n1 to nN. */
 export function nodeName(index: number): string {
@@ -70,60 +52,29 @@ export interface NodeStart {
   readonly tlsFlags?: readonly string[];
 }
 
-/** The arguments of a node's process. The extra flags come last, so that none takes an argument of ours as its value. */
+/** The arguments of a node's process. */
 export function nodeArguments(
   cluster: ClusterRecord,
   node: NodeRecord,
   { dataFolder, listening, joins, alone, snapshots, tlsFlags = [] }: NodeStart,
 ): string[] {
   const { tuning } = cluster;
-  const snapshotCount = snapshots ? 1 : tuning.snapshotCount;
-  return [
-    ...identityArguments(node.name, dataFolder),
-    `--listen-client-urls=${listening.client}`,
-    `--advertise-client-urls=${clientUrl(node, cluster.security)}`,
-    ...tlsFlags,
-    `--listen-peer-urls=${listening.peer}`,
-    ...(hasPeerTls(listening) ? ['--peer-auto-tls'] : []),
-    `--initial-advertise-peer-urls=${peerUrl(node)}`,
-    `--initial-cluster=${joins ?? cluster.nodes.map((each) => `${each.name}=${peerUrl(each)}`).join(',')}`,
-    clusterArgument(cluster.id),
-    `--initial-cluster-state=${joins === null ? 'new' : 'existing'}`,
-    ...(alone ? ['--force-new-cluster'] : []),
-    `--heartbeat-interval=${tuning.heartbeatMs}`,
-    `--election-timeout=${tuning.electionMs}`,
-    ...(tuning.quotaBytes > 0 ? [`--quota-backend-bytes=${tuning.quotaBytes}`] : []),
-    ...(snapshotCount === null ? [] : [`--snapshot-count=${snapshotCount}`]),
-    ...compactionArguments(tuning.autoCompaction),
-    ...pageArguments(tuning.extraFlags),
-    // JSON is the default only since 3.5, and without an explicit output 3.4 may log to the system's journal.
-    '--logger=zap',
-    '--log-outputs=stderr',
-    ...tuning.extraFlags.filter((flag) => !hasPeerTls(listening) || !CERTIFICATE_FLAG.test(flag)),
-  ];
-}
-
-/** The argument that names a cluster of this app. */
-export function clusterArgument(cluster: string): string {
-  return `--initial-cluster-token=quorate-${cluster}`;
-}
-
-/** The two arguments that together identify a process. */
-export function identityArguments(name: string, dataFolder: string): [string, string] {
-  return [`--name=${name}`, `--data-dir=${dataFolder}`];
-}
-
-/** The gateway is always switched off first: a user's flag that lacks its value swallows the next one. The last flag counts. */
-function pageArguments(extraFlags: readonly string[]): string[] {
-  const given = new Set(extraFlags.map(flagName));
-  return CLOSED_TO_PAGES.flatMap(([name, value]) =>
-    given.has(name) && name !== GATEWAY ? [] : [`--${name}=${value}`],
-  );
-}
-
-function compactionArguments(compaction: ClusterTuning['autoCompaction']): string[] {
-  if (!compaction) return [];
-  return [`--auto-compaction-mode=${compaction.mode}`, `--auto-compaction-retention=${compaction.retention}`];
+  const isAutoTls = hasPeerTls(listening);
+  return nodeFlags({
+    cluster: cluster.id,
+    name: node.name,
+    dataFolder,
+    listening,
+    advertised: { client: clientUrl(node, cluster.security), peer: peerUrl(node) },
+    members: joins ?? cluster.nodes.map((each) => `${each.name}=${peerUrl(each)}`).join(','),
+    state: joins === null ? 'new' : 'existing',
+    more: [...tlsFlags, ...(isAutoTls ? ['--peer-auto-tls'] : []), ...(alone ? ['--force-new-cluster'] : [])],
+    tuning: {
+      ...tuning,
+      snapshotCount: snapshots ? 1 : tuning.snapshotCount,
+      extraFlags: tuning.extraFlags.filter((flag) => !isAutoTls || !CERTIFICATE_FLAG.test(flag)),
+    },
+  });
 }
 
 /**

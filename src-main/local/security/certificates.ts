@@ -3,14 +3,13 @@ import { join } from 'node:path';
 import type { TlsOptions } from '@shared/contract/connections';
 import { ROOT } from '@shared/contract/access';
 import { type ClusterSecurity, hasTls } from '@shared/contract/local-security';
+import { NODE_HOSTS, tlsFlags } from '@shared/etcd/node-flags';
 import { writeAtomically } from '../../base/files/atomic-file';
 import { fileFailure } from '../../base/files/file-failure';
 import { PRIVATE_FOLDER } from '../../base/files/modes';
 import { refuseGoneCluster } from '../data/folders';
 import type { KeyedCertificate } from './authority';
 
-/** All nodes are on this machine, so they share one certificate. Containers know the machine by the last two names. */
-const HOSTS = ['127.0.0.1', 'localhost', 'host.docker.internal', 'host.containers.internal'];
 const DAY_MS = 86_400_000;
 const LASTS_DAYS = 3650;
 
@@ -34,12 +33,9 @@ export class Certificates {
     return { ca: this.#filesOf('ca').certificate, ...own, serverName: null, skipVerify: false };
   }
 
-  /** The flags of a node. With a trusted CA, etcd wants a certificate of every client. */
+  /** The flags of a node. */
   get flags(): string[] {
-    if (!hasTls(this.security)) return [];
-    const { certificate, key } = this.#filesOf('server');
-    const mutual = ['--client-cert-auth', `--trusted-ca-file=${this.#filesOf('ca').certificate}`];
-    return [`--cert-file=${certificate}`, `--key-file=${key}`, ...(this.#isMutual ? mutual : [])];
+    return tlsFlags(this.security, (file) => join(this.#folder, file));
   }
 
   /** Makes all of them anew if one that nodes or clients need is missing. Throws CLUSTER_FOLDER_GONE, and as `fileFailure`. */
@@ -53,7 +49,7 @@ export class Certificates {
     const authority = await Authority.create({ name: `Quorate cluster ${cluster}`, ...time });
     // etcd's JSON gateway is a client of its own node.
     const usages = [FOR_SERVERS, FOR_CLIENTS];
-    const server = await authority.issue({ name: 'etcd', hosts: HOSTS, usages, ...time });
+    const server = await authority.issue({ name: 'etcd', hosts: NODE_HOSTS, usages, ...time });
     const client = await authority.issue({ name: ROOT, hosts: [], usages: [FOR_CLIENTS], ...time });
     refuseGoneCluster(this.clusterFolder);
     try {

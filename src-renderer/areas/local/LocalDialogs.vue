@@ -15,7 +15,6 @@ import LeaveCluster from './membership/LeaveCluster.vue';
 import MoveNode from './membership/MoveNode.vue';
 import RecoverCluster from './recovery/RecoverCluster.vue';
 import RestoreSnapshot from './recovery/RestoreSnapshot.vue';
-import ClusterCredentials from './security/ClusterCredentials.vue';
 import SignIn from './security/SignIn.vue';
 import ChangeEtcd from './upgrade/ChangeEtcd.vue';
 import { useNodes } from './node/use-nodes';
@@ -109,7 +108,6 @@ function endLastCopy(): void {
       />
     </template>
     <SignIn v-bind="isOpen('signIn')" :cluster="asked" />
-    <ClusterCredentials v-bind="isOpen('credentials')" :cluster="asked" />
     <SplitCluster v-bind="isOpen('split')" :cluster="asked" :voters="voters" />
     <ClusterLinks v-bind="isOpen('links')" :cluster="asked" />
     <UiConfirm

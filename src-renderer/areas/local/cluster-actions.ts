@@ -48,7 +48,6 @@ export const menuOfCluster: readonly string[] = [
   'backUp',
   'restore',
   'recover',
-  'credentials',
   'signIn',
   'share',
   'rename',
@@ -229,12 +228,6 @@ export function useClusterActions(): Actions<Cluster> {
       // A single node loses its quorum, too, when somebody adds a member that never starts.
       applies: (cluster) => hasLinks(cluster) || (isRunning(cluster) && !hasQuorum.value),
       disabledReason: () => (hasQuorum.value ? t('local.recovery.node.notNeeded') : null),
-    }),
-    asks('credentials', {
-      ...inAccess,
-      title: () => t('security.credentials.action'),
-      icon: KeyRound,
-      applies: ({ security, user }) => security !== 'none' || user !== null,
     }),
     asks('signIn', {
       ...inAccess,

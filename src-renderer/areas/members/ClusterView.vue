@@ -36,6 +36,7 @@ const { parts, choose, menuOf, draw } = kind.use();
 const later = useFrameLater(() => parts.value && { ...parts.value, state: members.state });
 
 const added = useAreas().flatMap(({ ofCluster }) => ofCluster ?? []);
+const inHeader = added.flatMap((each) => each.inHeader ?? []);
 const belowRing = added.flatMap((each) => each.belowRing ?? []);
 const menus = added.flatMap(({ useMenu }) => useMenu?.() ?? []);
 const header = computed(() => {
@@ -53,6 +54,7 @@ const header = computed(() => {
     <ClusterHeader :parts="header">
       <template v-if="!parts.instead">
         <component :is="kind.headerEnd" />
+        <component :is="part" v-for="(part, index) in inHeader" :key="index" />
         <UiButton :icon="Presentation" :data-hint="t('members.stage.presentHint')" @click="startPresenting">{{
           t('members.stage.present')
         }}</UiButton>

@@ -340,7 +340,6 @@ export default {
     split: 'Split cluster…',
     links: 'Disturb links…',
     signIn: 'Sign in to cluster…',
-    credentials: 'Show credentials of cluster…',
     onNode: '{node}: {action}',
     remove: 'Delete cluster…',
   },

@@ -208,7 +208,7 @@ export default {
     title: '{pattern} as a program',
     text: 'It uses this cluster and this prefix. Run it, and its keys appear here.',
     servesNothing: 'It only registers an address, so the consumer’s calls to it will fail.',
-    secured: 'If the cluster needs a login or certificates, add them yourself.',
+    secured: 'If the cluster needs a login or certificates, add them as “Connect” on the cluster shows.',
     language: 'Language',
     code: 'Code',
     copy: 'Copy',

@@ -319,7 +319,6 @@ export default {
     split: '对集群分区…',
     links: '干扰链路…',
     signIn: '登录集群…',
-    credentials: '显示集群凭据…',
     onNode: '{node}：{action}',
     remove: '删除集群…',
   },

@@ -205,7 +205,7 @@ export default {
     title: '{pattern}的示例程序',
     text: '它使用此集群和此前缀。运行后，它的键会显示在这里。',
     servesNothing: '它只注册地址，因此消费者对它的调用会失败。',
-    secured: '如果集群需要登录或证书，请自行添加。',
+    secured: '如果集群需要登录或证书，请参照集群上的“连接程序”添加。',
     language: '语言',
     code: '代码',
     copy: '复制',

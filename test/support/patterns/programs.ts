@@ -17,10 +17,10 @@ import { until } from '../until';
 
 const libraries = (language: ProgramLanguage) => resolve('.cache', 'programs', language);
 
-/** etcdctl, and the languages that `node scripts/program-libraries.mjs` has set up. */
+/** etcdctl, Node, and the languages that `node scripts/program-libraries.mjs` has set up. */
 export function languagesAtHand(): ProgramLanguage[] {
-  const others = ['go', 'python', 'node', 'java'] as const;
-  return ['etcdctl', ...others.filter((language) => existsSync(join(libraries(language), 'ready')))];
+  const others = ['go', 'python', 'java'] as const;
+  return ['etcdctl', 'node', ...others.filter((language) => existsSync(join(libraries(language), 'ready')))];
 }
 
 export interface RunningProgram {
@@ -57,7 +57,7 @@ export async function startProgram(
 }
 
 /** Makes the program in `folder` ready to run, and returns its command. */
-async function prepare(language: ProgramLanguage, folder: string): Promise<string[]> {
+export async function prepare(language: ProgramLanguage, folder: string): Promise<string[]> {
   const file = join(folder, PROGRAM_FILES[language]);
   const home = libraries(language);
   switch (language) {
@@ -70,7 +70,7 @@ async function prepare(language: ProgramLanguage, folder: string): Promise<strin
     case 'python':
       return ['env', `PYTHONPATH=${home}`, 'python3', '-u', file];
     case 'node':
-      await symlink(join(home, 'node_modules'), join(folder, 'node_modules'));
+      await symlink(resolve('node_modules'), join(folder, 'node_modules'));
       return [process.execPath, file];
     case 'java':
       return [
@@ -88,9 +88,12 @@ async function prepare(language: ProgramLanguage, folder: string): Promise<strin
 }
 
 /** Starts any command in a process group of its own, with the last etcdctl of the tests on its PATH. */
-export function startCommand([command = '', ...args]: readonly string[]): RunningProgram {
+export function startCommand(
+  [command = '', ...args]: readonly string[],
+  variables: NodeJS.ProcessEnv = {},
+): RunningProgram {
   const PATH = [etcdFolders().at(-1)?.folder, process.env.PATH].join(delimiter);
-  const child = spawn(command, args, { detached: true, env: { ...cleanEnv(), PATH } });
+  const child = spawn(command, args, { detached: true, env: { ...cleanEnv(), PATH, ...variables } });
   let output = '';
   const hear = (said: unknown) => (output += String(said));
   child.on('error', hear).stdin.on('error', hear);

@@ -23,7 +23,6 @@ export type ClusterQuestion =
   | 'split'
   | 'links'
   | 'signIn'
-  | 'credentials'
   | 'remove';
 /** What a dialog asks about one of its nodes. */
 export type NodeQuestion = 'nodeData' | 'moveNode' | 'replaceNode' | 'removeNode';
