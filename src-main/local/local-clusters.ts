@@ -268,7 +268,7 @@ export class LocalClusters implements Disposable {
     await found.dataFaults[fault](found.node(node));
   }
 
-  /** See `Recovery`, also for the next two. */
+  /** See `Recovery`, also for the next three. */
   async recoverFrom(id: string, node: string): Promise<void> {
     this.#registry.refuseWhenClosing();
     const cluster = this.#cluster(id);
@@ -282,6 +282,11 @@ export class LocalClusters implements Disposable {
   async restore(cluster: string, file: string, fingerprint?: string): Promise<void> {
     this.#registry.refuseWhenClosing();
     await this.#cluster(cluster).recovery.fromSnapshot(withHome(file), fingerprint);
+  }
+
+  async resetTo(cluster: string, file: string): Promise<void> {
+    this.#registry.refuseWhenClosing();
+    await this.#cluster(cluster).recovery.fromCheckpoint(file);
   }
 
   /** See `databasesOf`. Throws NOT_FOUND. */

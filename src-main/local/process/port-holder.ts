@@ -10,10 +10,10 @@ export async function portHolder(port: number): Promise<number | null> {
   const tables = ['/proc/net/tcp', '/proc/net/tcp6'].map((file) =>
     rowsOf(file, (row) => listeners(row, port)),
   );
-  const sockets = new Set((await Promise.all(tables)).flat().map((inode) => `socket:[${inode}]`));
-  if (sockets.size === 0) return null;
-  for (const pid of await numbersIn('/proc', () => true)) if (await hasOpen(pid, sockets)) return pid;
-  return null;
+  const inodes = (await Promise.all(tables)).flat();
+  if (inodes.length === 0) return null;
+  const [holder = null] = (await socketHolders(inodes, await numbersIn('/proc', () => true))).values();
+  return holder;
 }
 
 /** Inodes of the sockets that listen on that port, from `/proc/net/tcp` or `tcp6`: state 0A is LISTEN; see proc(5). */
@@ -24,11 +24,25 @@ export function listeners(table: string, port: number): string[] {
   );
 }
 
-/** Whether a descriptor of a process points to one of `targets`; false for another user's process, or one that has ended. */
-async function hasOpen(pid: number, targets: ReadonlySet<string>): Promise<boolean> {
-  const folder = `/proc/${pid}/fd`;
-  const found = await numbersIn(folder, (each) => targets.has(targetOf(`${folder}/${each}`))).catch(() => []);
-  return found.length > 0;
+/** For the inode of each socket, the first of these processes that has it open. Another user's process shows none. */
+export async function socketHolders(
+  inodes: readonly string[],
+  pids: readonly number[],
+): Promise<ReadonlyMap<string, number>> {
+  const wanted = new Map(inodes.map((inode) => [`socket:[${inode}]`, inode]));
+  const holders = new Map<string, number>();
+  for (const pid of pids) {
+    if (wanted.size === 0) break;
+    const folder = `/proc/${pid}/fd`;
+    const take = (descriptor: number) => {
+      const target = wanted.size > 0 ? targetOf(`${folder}/${descriptor}`) : '';
+      const inode = wanted.get(target);
+      if (inode !== undefined) holders.set(inode, pid);
+      return wanted.delete(target);
+    };
+    await numbersIn(folder, take).catch(() => []);
+  }
+  return holders;
 }
 
 /** Empty for a descriptor that was closed meanwhile. */

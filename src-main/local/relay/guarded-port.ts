@@ -12,8 +12,8 @@ interface Guard {
    * the user each time would keep a core busy.
    */
   readonly isUnwanted?: (socket: Socket) => Promise<boolean>;
-  /** Takes over a connection that was admitted. */
-  readonly forward: (socket: Socket, dial: Dial) => void;
+  /** Takes over a connection that was admitted. The connection stays paused until this is done. */
+  readonly forward: (socket: Socket, dial: Dial) => void | Promise<void>;
 }
 
 /** A node's port on 127.0.0.1. It passes nothing on from a connection until it knows who opened it. */
@@ -60,7 +60,7 @@ export class GuardedPort {
     if (await this.#guard.isUnwanted?.(socket)) socket.destroy();
     else if (!this.#guard.isShared()) await this.#closeUnlessOurs(socket);
     if (socket.destroyed) return;
-    this.#guard.forward(socket, this.#dialer.dial);
+    await this.#guard.forward(socket, this.#dialer.dial);
     socket.resume();
   }
 

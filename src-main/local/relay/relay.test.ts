@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { findPorts } from '../process/ports';
+import { ClientLinks } from './client-links';
 import type { PortPlan, RuledLink } from './protocol';
 import { Relay } from './relay';
 import * as sameUser from './same-user';
@@ -15,7 +16,7 @@ async function relayed(kind: PortPlan['kind'], rulesFor: (port: number) => Ruled
   await once(node.listen(0, '127.0.0.1'), 'listening');
   const port = await findPorts(31_000, { count: 1, reserved: new Map() });
   const ports = [{ kind, port, listens: (node.address() as AddressInfo).port }];
-  const relay = new Relay();
+  const relay = new Relay(new ClientLinks(() => Promise.resolve(null)));
   const plan = { nodes: [{ pid: null, logFile: 'etcd.log', ports }], rules: rulesFor(port) };
   await relay.apply({ ...plan, isShared: false });
   const check = vi.spyOn(sameUser, 'isFromUserOrRoot');

@@ -1,20 +1,25 @@
 import { isDeepStrictEqual } from 'node:util';
-import { forwardClient } from './client-connection';
+import type { ClientLinks } from './client-links';
 import { GuardedPort } from './guarded-port';
 import { isAlive } from './is-alive';
 import { cutLargeLog } from './log-limit';
 import { PeerLinks } from './peer-links';
-import type { NodePlan, PortPlan, RelayPlan } from './protocol';
+import type { NodePlan, PortPlan, RelayOrder, RelayPlan } from './protocol';
 
 /** Holds the ports of a cluster's living nodes, applies the faults on their links, and limits their logs. */
 export class Relay {
   readonly #ports = new Map<number, GuardedPort>();
   readonly #links = new PeerLinks((port) => this.#ports.has(port));
+  readonly #clients: ClientLinks;
   #nodes: readonly NodePlan[] = [];
   #isShared = false;
   /** Ports are opened and closed in turn. */
   #turn: Promise<void> = Promise.resolve();
   #taken: readonly number[] = [];
+
+  constructor(clients: ClientLinks) {
+    this.#clients = clients;
+  }
 
   get hasNodes(): boolean {
     return this.#nodes.length > 0;
@@ -47,9 +52,9 @@ export class Relay {
     this.#nodes = this.#nodes.filter(({ pid }) => pid !== null);
   }
 
-  /** Closes the connections between two nodes once, by their peer ports. */
-  drop(between: readonly number[]): void {
-    this.#links.drop(between);
+  async carryOut(order: RelayOrder): Promise<void> {
+    if (order.kind === 'drop') this.#links.drop(order.between);
+    else await this.#clients.carryOut(order);
   }
 
   #updatePorts(): Promise<void> {
@@ -73,7 +78,7 @@ export class Relay {
     const port = new GuardedPort(
       plan,
       plan.kind === 'client'
-        ? { isShared, forward: forwardClient }
+        ? { isShared, forward: (socket, dial) => this.#clients.forward(socket, plan.port, dial) }
         : {
             isShared,
             isUnwanted: (socket) => this.#links.isCut(socket, plan.port),

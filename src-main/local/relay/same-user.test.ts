@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isFromUserOrRoot, userIn } from './same-user';
+import { isFromUserOrRoot, otherEndIn } from './same-user';
 
 const ends = { localAddress: '127.0.0.1', localPort: 2379, remoteAddress: '127.0.0.1', remotePort: 40_000 };
 const row = (from: string, to: string, user: number, inode = 153_690) =>
@@ -22,7 +22,7 @@ describe('the user at the other end of a connection', () => {
     ['is not root just because the socket was closed', row(CLIENT, RELAY, 0, 0), null],
     ['is not that of an earlier connection', row(CLIENT, RELAY, 0, 0) + row(CLIENT, RELAY, 1001), 1001],
   ])('%s', (_, table, user) => {
-    expect(userIn(table, ends)).toBe(user);
+    expect(otherEndIn(table, ends)).toEqual(user === null ? null : { user, inode: '153690' });
   });
 
   it('is this user for each of many connections that arrive together', async () => {

@@ -46,29 +46,48 @@ class SocketTable {
 /** Java and others reach 127.0.0.1 through IPv6 sockets, which have their own table. */
 const TABLES = [new SocketTable('/proc/net/tcp'), new SocketTable('/proc/net/tcp6')];
 
+/** The socket at the other end of a connection. */
+interface OtherEnd {
+  readonly user: number;
+  readonly inode: string;
+}
+
+/** It is still known after the connection has closed. */
+const otherEnds = new WeakMap<Ends, OtherEnd>();
+
 /** Whether this process's user or root has the other end of a connection. Only Linux tells, so it is true elsewhere. */
 export async function isFromUserOrRoot(ends: Ends): Promise<boolean> {
   if (process.platform !== 'linux') return true;
+  const end = await otherEndOf(ends);
+  return end !== null && (end.user === ROOT || end.user === process.geteuid?.());
+}
+
+/** Null when Linux does not list it. */
+export async function otherEndOf(ends: Ends): Promise<OtherEnd | null> {
+  const known = otherEnds.get(ends);
   // A socket that was reset has no address.
-  if (ends.remotePort === undefined) return false;
+  if (known || ends.remotePort === undefined) return known ?? null;
   for (let tried = 0; tried < TRIES; tried++) {
     for (const table of TABLES) {
-      const user = userIn(await table.read(), ends);
-      if (user !== null) return user === ROOT || user === process.geteuid?.();
+      const end = otherEndIn(await table.read(), ends);
+      if (!end) continue;
+      otherEnds.set(ends, end);
+      return end;
     }
   }
-  return false;
+  return null;
 }
 
 /**
- * The user who has the other end of a connection, from `/proc/net/tcp` or `tcp6`; see proc(5). Null when it is not listed, or
- * was closed: the row of a closed socket has no inode, and names root.
+ * The other end of a connection, from `/proc/net/tcp` or `tcp6`; see proc(5). Null when it is not listed, or was closed: the
+ * row of a closed socket has no inode, and names root.
  */
-export function userIn(table: string, ends: Ends): number | null {
+export function otherEndIn(table: string, ends: Ends): OtherEnd | null {
   const from = endPattern(ends.remoteAddress, ends.remotePort);
   const to = endPattern(ends.localAddress, ends.localPort);
-  const [, user] = new RegExp(`: ${from} ${to} (?:\\S+ +){4}(\\d+) +\\d+ [1-9]`).exec(table) ?? [];
-  return user === undefined ? null : Number(user);
+  const row = new RegExp(`: ${from} ${to} (?:\\S+ +){4}(\\d+) +\\d+ ([1-9]\\d*)`);
+  const [, user, inode] = row.exec(table) ?? [];
+  return inode === undefined ? null : { user: Number(user), inode };
 }
 
 /** Matches an end as either table writes it. */

@@ -7,6 +7,8 @@ const MAX_HELD = 8 * 2 ** 20;
 /** A throttled piece is passed on bit by bit, this often: etcd closes a connection that is silent for 5 s. Milliseconds. */
 const TRICKLE_MS = 100;
 
+type Throttle = Pick<LinkRule, 'delayMs' | 'jitterMs' | 'bytesPerSecond'>;
+
 interface Held {
   bytes: Buffer;
   /** When its last byte is through, by the monotonic clock. Milliseconds. */
@@ -17,16 +19,19 @@ interface Held {
 export class ThrottledPipe {
   readonly #from: Socket;
   readonly #to: Socket;
+  readonly #passed: ((bytes: Buffer) => void) | undefined;
   readonly #held: Held[] = [];
   #heldBytes = 0;
   /** null while nothing disturbs it. */
-  #rule: LinkRule | null = null;
+  #rule: Throttle | null = null;
   /** When the last piece is through. */
   #free = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #isEnding = false;
 
-  constructor(from: Socket, to: Socket) {
+  /** `passed` sees each piece after it was written. */
+  constructor(from: Socket, to: Socket, passed?: (bytes: Buffer) => void) {
+    this.#passed = passed;
     this.#from = from;
     this.#to = to;
     to.once('close', () => {
@@ -36,7 +41,7 @@ export class ThrottledPipe {
   }
 
   /** Applies this rule from now on, also to data that is already buffered. */
-  applyRules(rule: LinkRule | null): void {
+  applyRules(rule: Throttle | null): void {
     const next = rule !== null && isFree(rule) ? null : rule;
     if (isDeepStrictEqual(this.#rule, next)) return;
     this.#rule = next;
@@ -49,7 +54,7 @@ export class ThrottledPipe {
   send(bytes: Buffer): void {
     if (this.#to.destroyed) return;
     if (this.#rule === null && this.#held.length === 0) {
-      this.#to.write(bytes, this.#written);
+      this.#write(bytes);
       if (this.#isWriting) this.#from.pause();
       return;
     }
@@ -78,6 +83,11 @@ export class ThrottledPipe {
     return this.#held.splice(0);
   }
 
+  #write(bytes: Buffer): void {
+    this.#to.write(bytes, this.#written);
+    this.#passed?.(bytes);
+  }
+
   readonly #written = (error?: Error | null): void => {
     if (!error) this.#release();
   };
@@ -100,7 +110,7 @@ export class ThrottledPipe {
     for (; next && next.due <= now + 0.5 && !this.#isWriting; [next] = this.#held) {
       this.#held.shift();
       this.#heldBytes -= next.bytes.length;
-      this.#to.write(next.bytes, this.#written);
+      this.#write(next.bytes);
     }
     if (next && !this.#isWriting) this.#trickle(next, now);
     if (this.#isWriting) return;
@@ -114,12 +124,12 @@ export class ThrottledPipe {
     const perMs = (this.#rule?.bytesPerSecond ?? Infinity) / 1000;
     const through = piece.bytes.length - Math.ceil((piece.due - now) * perMs);
     if (through < (perMs * TRICKLE_MS) / 2) return;
-    this.#to.write(piece.bytes.subarray(0, through), this.#written);
+    this.#write(piece.bytes.subarray(0, through));
     piece.bytes = piece.bytes.subarray(through);
     this.#heldBytes -= through;
   }
 }
 
-function isFree({ delayMs, jitterMs, bytesPerSecond }: LinkRule): boolean {
+function isFree({ delayMs, jitterMs, bytesPerSecond }: Throttle): boolean {
   return delayMs === 0 && jitterMs === 0 && bytesPerSecond === null;
 }

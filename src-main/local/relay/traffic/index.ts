@@ -14,7 +14,7 @@ export interface SeenConnection {
   readonly id: string;
   /** The client port of the node that it leads to. */
   readonly port: number;
-  /** null while it is not known, or when it ended before it could be found. */
+  /** null when it cannot be found: it is another user's, or it ended too soon. */
   readonly process: ClientProcess | null;
   /** Only `grpc` has calls. `other` is also a connection that the relay could no longer follow. */
   readonly protocol: 'grpc' | 'http' | 'tls' | 'other';
@@ -42,7 +42,7 @@ export interface SeenWatch {
   readonly createdRevision: string | null;
   /** The revision in the header of the latest answer with events or progress; null before the first. */
   readonly lastRevision: string | null;
-  /** `lost` when its stream failed or its connection closed under it. */
+  /** `client` also when that closed the connection. `lost` when its stream failed, or the node or a fault closed it. */
   readonly end: { readonly at: number; readonly by: 'client' | 'server' | 'compaction' | 'lost' } | null;
 }
 
@@ -56,7 +56,7 @@ export interface SeenLease {
   readonly renewals: number;
   readonly firstRenewedAt: number;
   readonly lastRenewedAt: number;
-  /** When this connection asked to revoke it. */
+  /** When a client asked to revoke it, on any connection. */
   readonly revokedAt: number | null;
 }
 
@@ -69,9 +69,14 @@ export interface SeenCall {
   readonly key: string | null;
   readonly rangeEnd: string | null;
   readonly lease: string | null;
+  /** The ranges that either branch of a transaction reads; empty for other calls. */
+  readonly reads: readonly { readonly key: string; readonly rangeEnd: string }[];
   readonly startedAt: number;
   readonly durationMs: number;
-  /** gRPC's status. Without one, the client has `cancelled` the call, or its connection was `lost`. */
+  /**
+   * gRPC's status, which is DEADLINE_EXCEEDED for a call that was given up at its deadline. Without one, the client has
+   * `cancelled` the call, or its connection was `lost`.
+   */
   readonly status: number | 'cancelled' | 'lost';
   /** The message of a status other than OK. */
   readonly message: string | null;
