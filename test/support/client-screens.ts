@@ -40,11 +40,13 @@ export const clientScreens: readonly Screen[] = [
   },
   {
     name: 'clients-ended',
-    show: async ({ page }) => {
+    show: async ({ page, etcdctl }) => {
       await button(page, 'Slow down').click();
       await seen(page, 'slowed 500 ms');
       for (const program of programs) await program.dispose();
       await view.table.getByText('disconnected').nth(1).waitFor();
+      // The screens that follow have keys of their own.
+      await etcdctl('del', '--prefix', '/');
     },
   },
 ];
