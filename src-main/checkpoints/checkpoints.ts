@@ -12,7 +12,7 @@ import { CheckpointFolder } from './checkpoint-folder';
 export interface CheckpointsNeeds {
   readonly clusters: Pick<
     LocalClusters,
-    'state' | 'lookAtSnapshot' | 'restore' | 'keptFolders' | 'deleteKept'
+    'state' | 'lookAtSnapshot' | 'resetTo' | 'keptFolders' | 'deleteKept'
   >;
   readonly backups: Pick<Backups, 'saveSnapshot'>;
 }
@@ -69,10 +69,10 @@ export class Checkpoints {
   async #restore(id: string, file: string): Promise<Reset> {
     const { clusters } = this.needs;
     const folder = this.#folder(id);
-    const { fingerprint, raises } = await clusters.lookAtSnapshot(id, file);
+    const { raises } = await clusters.lookAtSnapshot(id, file);
     const canUndo = await this.#saveReplaced(id, folder.pathOf(REPLACED));
     const keptBefore = new Set((await clusters.keptFolders(id)).map(({ path }) => path));
-    await clusters.restore(id, file, fingerprint);
+    await clusters.resetTo(id, file);
     if (canUndo) {
       const undo = folder.pathOf(BEFORE_RESET);
       await withFileFailures(undo, 'write', () => renamePath(folder.pathOf(REPLACED), undo));
