@@ -103,7 +103,7 @@ async function runOnce(
   isDone: (run: DrillRun) => boolean,
   signal = new AbortController().signal,
 ): Promise<DrillRun> {
-  const { run } = await until(
+  const { run } = await until<{ run: DrillRun | null }>(
     (options) => engine.drills.watch({}, options),
     (state) => state.run === null || isDone(state.run),
     signal,

@@ -12,7 +12,6 @@ import { checkedOrder } from './program/check-order';
 import { readDrill } from './read-drill';
 
 interface Needs extends DrillNeeds {
-  readonly dataFolder: string;
   readonly host: Pick<HostCapabilities, 'terminal'>;
 }
 

@@ -1,8 +1,10 @@
 import { findings } from './en-findings';
+import { program } from './en-program';
 
 /** The stories of a timeline. `{after}` is the text of that name, or nothing when the time is not known. */
 export default {
   findings,
+  program,
   label: 'Story',
   none: 'Each election gets its story here.',
   place: '{n} of {of}',

@@ -1,9 +1,11 @@
 import type { Translation } from '../language';
 import type en from './en';
 import { findings } from './zh-CN-findings';
+import { program } from './zh-CN-program';
 
 export default {
   findings,
+  program,
   label: '解说',
   none: '每次选举的解说都会显示在这里。',
   place: '{n} / {of}',

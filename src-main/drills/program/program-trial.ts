@@ -19,6 +19,7 @@ import { ShellProgram } from './shell-program';
 import { mayChange, verdictOn } from './verdict';
 
 export interface ProgramNeeds {
+  readonly dataFolder: string;
   readonly clusterFiles: Pick<ClusterFiles, 'build'>;
   readonly clients: Pick<Clients, 'hold'>;
   readonly connections: Pick<Connections, 'shell'>;
@@ -142,7 +143,8 @@ export class ProgramTrial implements Trial {
       userEnvironment(process.env, process.platform),
     );
     signal.throwIfAborted();
-    const program = this.#parts.add(new ShellProgram(command, folder, environment, this.output));
+    const launch = { command, folder, environment, dataFolder: this.#needs.dataFolder };
+    const program = this.#parts.add(new ShellProgram(launch, this.output));
     void program.ended.then((status) => this.programEnded(status));
   }
 }

@@ -4,8 +4,10 @@ import { stripVTControlCharacters } from 'node:util';
 import type { ProgramOutput } from '@shared/contract/program-drills';
 import type { Disposable } from '../../base/lifecycle';
 import { type LiveValue, waitAtMost } from '../../base/live';
+import { killMarked } from '../../base/programs/marked-processes';
 import { signalGroup } from '../../base/programs/process-group';
 import { startProgram } from '../../base/programs/run';
+import { RUN_VARIABLE } from '../../base/programs/run-variable';
 import { type Shell, userShell } from '../../base/programs/shell';
 import type { Environment } from '../../base/programs/user-environment';
 
@@ -16,20 +18,29 @@ const GRACE_MS = 2000;
 /** What a shell reports of a program that it cannot run. */
 const NOT_RUN = 126;
 
-/** A command line in the user's shell. It ends with its children when it is disposed of, or when the app ends in any way. */
+interface Launch {
+  readonly command: string;
+  readonly folder: string;
+  readonly environment: Environment;
+  /** Marks its processes, and leads a `quorate` among them to this engine. */
+  readonly dataFolder: string;
+}
+
+/** A command line in the user's shell. Disposing of it ends all its descendants. If the app is killed, its process group ends. */
 export class ShellProgram implements Disposable {
   /** Its exit status. Never rejects. */
   readonly ended: Promise<number>;
   readonly #child: ChildProcess;
+  readonly #dataFolder: string;
   /** Resolves when its children have ended, too. */
   readonly #closed: Promise<unknown>;
   #isClosed = false;
 
   /** Throws TERMINAL_UNAVAILABLE. */
-  constructor(command: string, folder: string, environment: Environment, output: LiveValue<ProgramOutput>) {
+  constructor({ command, folder, environment, dataFolder }: Launch, output: LiveValue<ProgramOutput>) {
     const shell = userShell(environment);
     const child = startProgram(shell.path, [...flagsOf(shell), command], 'ignore', {
-      environment,
+      environment: { ...environment, [RUN_VARIABLE]: dataFolder },
       folder,
       isTied: true,
     });
@@ -39,6 +50,7 @@ export class ShellProgram implements Disposable {
     };
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', print);
     this.#child = child;
+    this.#dataFolder = dataFolder;
     this.#closed = new Promise((resolve) => child.once('close', resolve)).then(() => (this.#isClosed = true));
     this.ended = new Promise((resolve) => {
       child.once('exit', (code, signal) => resolve(code ?? 128 + (signal ? constants.signals[signal] : 0)));
@@ -51,11 +63,13 @@ export class ShellProgram implements Disposable {
 
   async dispose(): Promise<void> {
     const { pid, stdout, stderr } = this.#child;
-    if (pid === undefined || this.#isClosed) return;
-    signalGroup(pid, 'SIGTERM');
-    await waitAtMost(this.#closed, GRACE_MS);
-    signalGroup(pid, 'SIGKILL');
-    // A process that left the group may still hold the pipes.
+    if (pid !== undefined && !this.#isClosed) {
+      signalGroup(pid, 'SIGTERM');
+      await waitAtMost(this.#closed, GRACE_MS);
+      signalGroup(pid, 'SIGKILL');
+    }
+    // A daemon has left the group.
+    await killMarked(this.#dataFolder, null);
     stdout?.destroy();
     stderr?.destroy();
   }
