@@ -41,6 +41,7 @@ export interface Blueprint {
   readonly nodes: number;
   readonly etcd: string | null;
   readonly security: ClusterSecurity;
+  /** With the security `password`, authentication is on whatever this says. */
   readonly hasAuth: boolean;
   readonly tuning: ClusterTuning;
   /** In the order in which they are written. */
@@ -70,8 +71,8 @@ export function blueprintOf(
         report('no-role', ['users', user, 'roles', index], role);
     return { name: user, password, roles };
   });
-  const hasAuth = written.auth ?? (security === 'password' || users.length > 0);
-  if (security === 'password' && !hasAuth) report('auth-off', ['auth']);
+  const hasAuth = written.auth ?? users.length > 0;
+  if (security === 'password' && written.auth === false) report('auth-off', ['auth']);
   const tuning = tuningOf(written, (each) => checkTuning(each, nodes, security), report);
   return {
     name,

@@ -46,10 +46,15 @@ export function clusterYaml(
 
 /** Nothing is written for an empty one. */
 function mapOf(entries: readonly (readonly [string, unknown])[]): Map<unknown, unknown> | undefined {
-  // Without quotes, this name would be read as a merge.
-  const quoted = (name: string) =>
-    name === '<<' ? Object.assign(new Scalar(name), { type: Scalar.QUOTE_DOUBLE }) : name;
-  return entries.length > 0 ? new Map(entries.map(([name, value]) => [quoted(name), value])) : undefined;
+  return entries.length > 0
+    ? new Map(entries.map(([name, value]) => [quotedIfNeeded(name), quotedIfNeeded(value)]))
+    : undefined;
+}
+
+/** The library would write `<<` as a merge, and a block that begins with blank lines loses their spaces. */
+function quotedIfNeeded(value: unknown): unknown {
+  const isNeeded = typeof value === 'string' && /^(<<$|\s)/.test(value);
+  return isNeeded ? Object.assign(new Scalar(value), { type: Scalar.QUOTE_DOUBLE }) : value;
 }
 
 function tuningOf({ extraFlags, ...settings }: ClusterTuning) {

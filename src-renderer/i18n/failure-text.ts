@@ -6,6 +6,7 @@ import { failureOf, TransportLost } from '../rpc/failure';
 import { namedOf } from './failure-words';
 import { canStepBack } from '@shared/etcd/versions';
 import { inTurn } from './list';
+import { problemText } from './problem-text';
 import { type Named, t, type TextKey } from './text';
 
 /** What happened, and what to do next, one sentence each. */
@@ -17,7 +18,8 @@ export interface FailureText {
 /** Turns an expected failure into words of the user's language. */
 export function failureText(failure: FailureValue): FailureText {
   const named = 'because' in failure.data ? withCauses(failure) : namedOf(failure);
-  return { what: t(whatKey(failure), named), next: t(nextKey(failure), named) };
+  const problems = failure.code === 'CLUSTER_FILE_INVALID' ? failure.data.problems.map(problemText) : [];
+  return { what: [t(whatKey(failure), named), ...problems].join('\n'), next: t(nextKey(failure), named) };
 }
 
 /** Of a failure that is made of others, with what happened to each. */

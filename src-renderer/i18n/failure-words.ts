@@ -1,7 +1,6 @@
 import { bytesEqual, fromText, prefixEnd } from '@shared/bytes';
 import type { FailureValue } from '@shared/contract/base/failures';
 import { formatList, inTurn } from './list';
-import { problemText } from './problem-text';
 import { permittedText } from './range-text';
 import { reasonText } from './reason-text';
 import { type Named, t, type TextKey } from './text';
@@ -24,8 +23,6 @@ function inWords(failure: FailureValue): Named {
     const more = count > keys.length ? [t('failures.moreKeys', {}, count - keys.length)] : [];
     return { keys: formatList([...keys, ...more]) };
   }
-  if (failure.code === 'CLUSTER_FILE_INVALID')
-    return { problems: failure.data.problems.map(problemText).join('\n') };
   if (failure.code === 'DATA_FOLDER_LOCKED') return { host: t(`failures.hosts.${failure.data.host}`) };
   if (failure.code === 'DIFFERENT_CLUSTERS') {
     const sentences = failure.data.clusters.map(({ endpoints }, index) =>

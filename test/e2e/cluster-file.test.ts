@@ -6,6 +6,7 @@ import { launch } from '../support/app/app';
 import { nodesIn } from '../support/app/cluster-record';
 import { downloadTo } from '../support/app/downloads';
 import { TestHome } from '../support/app/home';
+import { ServedApp } from '../support/app/served-app';
 import { firstEtcd } from '../support/etcd/etcd';
 import { etcdctlAt } from '../support/etcd/etcdctl';
 import { forTest } from '../support/for-test';
@@ -71,3 +72,43 @@ it('a cluster that is built from a file is saved as the same file', async () => 
   await until('the file is saved', async () => existsSync(saved) && (await readFile(saved, 'utf8')) !== '');
   expect(await readFile(saved, 'utf8')).toBe(SHOP);
 });
+
+it(
+  'many keys are saved in a file of their own, without those that have a lease',
+  { tags: ['long'] },
+  async () => {
+    const home = await forTest(TestHome.make());
+    const app = await ServedApp.launch(home.env());
+    home.closeAtEnd(app);
+    const { page } = app;
+    const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+    const build = async (folder: string) => {
+      await page.keyboard.press('Control+k');
+      await page.getByRole('dialog').getByRole('combobox').fill('Open a cluster file');
+      await page.keyboard.press('Enter');
+      await page.getByRole('textbox', { name: 'Cluster file' }).fill(join(folder, 'quorate.yaml'));
+      await press('Build cluster');
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+      const [endpoint = ''] = await new ClusterView(page).endpoints();
+      return etcdctlAt(firstEtcd().folder, [endpoint]);
+    };
+    const keys = Array.from({ length: 1500 }, (_, n) => `  /k/${n}: ${n}`);
+    await writeFile(join(home.folder, 'quorate.yaml'), `nodes: 1\nkeys:\n${keys.join('\n')}`);
+    const first = await build(home.folder);
+    const before = await first('get', '', '--prefix');
+    const [, lease = ''] = (await first('lease', 'grant', '600')).split(' ');
+    await first('put', '/k/lock', 'held', '--lease', lease);
+
+    const copy = join(home.folder, 'copy');
+    await new ClusterView(page).choose('Save as file…');
+    await page.getByRole('switch', { name: 'Include keys' }).click();
+    for (const name of ['quorate.keys.jsonl', 'quorate.yaml']) {
+      const download = page.waitForEvent('download');
+      await press(`Save ${name}`);
+      await (await download).saveAs(join(copy, name));
+    }
+    await page.keyboard.press('Escape');
+    const second = await build(copy);
+    expect(await second('get', '', '--prefix')).toBe(before);
+  },
+);

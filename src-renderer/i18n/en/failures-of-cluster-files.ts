@@ -1,7 +1,7 @@
 /** Failures of building a cluster from a file. */
 export default {
   CLUSTER_FILE_INVALID: {
-    what: '{path} cannot be used.\n{problems}',
+    what: '{path} cannot be used.',
     next: 'Nothing was changed. Correct the file and try again.',
   },
   CLUSTER_NOT_BUILT: {

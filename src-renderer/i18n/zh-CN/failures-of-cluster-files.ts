@@ -3,7 +3,7 @@ import type en from '../en/failures-of-cluster-files';
 
 export default {
   CLUSTER_FILE_INVALID: {
-    what: '无法使用 {path}。\n{problems}',
+    what: '无法使用 {path}。',
     next: '未做任何更改。请修正文件后重试。',
   },
   CLUSTER_NOT_BUILT: {
