@@ -9,8 +9,8 @@ const missed = { first: '41', last: '44', changes: 2, isPartial: false };
 const oneMember = { kind: 'one-member', member: 'n1', members: 3, since: at } as const;
 
 it.each<[string, string, FindingEvidence]>([
-  ['Has connected to only one member so far', 'to n1, one of 3 members', { ...oneMember, retries: 0 }],
-  ['Connects to only one member', 'that member 4 more times', { ...oneMember, retries: 4 }],
+  ['Has connected to only one member so far', 'to n1, one of 3 members', { ...oneMember, strandedAt: null }],
+  ['Connects to only one member', 'did not move to another', { ...oneMember, strandedAt: at }],
   [
     'Its watch did not come back after the failover',
     'Its watch of /app/mode on n1',

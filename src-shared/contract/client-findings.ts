@@ -12,8 +12,14 @@ const keys = v.object({
 export type FindingKeys = v.InferOutput<typeof keys>;
 
 const evidence = v.variant('kind', [
-  /** `retries`: its new connections to the member while that was down and the others served. */
-  v.object({ kind: v.literal('one-member'), member: v.string(), members: count, since: at, retries: count }),
+  /** `strandedAt`: when that member went down under it, if it then did not move to another. */
+  v.object({
+    kind: v.literal('one-member'),
+    member: v.string(),
+    members: count,
+    since: at,
+    strandedAt: v.nullable(at),
+  }),
   /** `revision`: the last one that the watch is known to have reached. */
   v.object({
     kind: v.literal('watch-lost'),

@@ -12,8 +12,7 @@ export const findings = {
     title: 'Connects to only one member',
     titleSoFar: 'Has connected to only one member so far',
     seen: 'Since {at}, all its connections have gone to {member}, one of {members} members.',
-    retried:
-      'While {member} was down, it tried that member once more, and no other. | While {member} was down, it tried that member {n} more times, and no other.',
+    stranded: 'It lost {member} at {at}, and did not move to another member while that one was down.',
     advice: 'Give its client the endpoints of all members.',
     adviceSoFar:
       'Some clients know all endpoints and use one at a time. Kill {member} to see whether this one moves on.',

@@ -40,7 +40,7 @@ const keysIn = ({ t }: Wording, keys: FindingKeys) => t(`story.findings.keys.${k
 
 function oneMember({ t, inTurn, formatClockMs }: Wording, seen: Of<'one-member'>): FindingWords {
   const evidence = t('story.findings.oneMember.seen', { ...seen, at: formatClockMs(seen.since) });
-  if (seen.retries === 0)
+  if (seen.strandedAt === null)
     return {
       title: t('story.findings.oneMember.titleSoFar'),
       evidence,
@@ -48,7 +48,10 @@ function oneMember({ t, inTurn, formatClockMs }: Wording, seen: Of<'one-member'>
     };
   return {
     title: t('story.findings.oneMember.title'),
-    evidence: inTurn([evidence, t('story.findings.oneMember.retried', seen, seen.retries)]),
+    evidence: inTurn([
+      evidence,
+      t('story.findings.oneMember.stranded', { ...seen, at: formatClockMs(seen.strandedAt) }),
+    ]),
     advice: t('story.findings.oneMember.advice'),
   };
 }

@@ -6,7 +6,7 @@ import type {
   SeenWatch,
 } from '../../local/relay/traffic';
 import { type LeaseNews, Leases } from './leases';
-import { OneMember } from './one-member';
+import { type Members, OneMember } from './one-member';
 import { type Outage, Outages } from './outages';
 import { Polling } from './polling';
 import { Verdicts } from './verdicts';
@@ -21,14 +21,15 @@ export interface OwnTraffic {
 }
 
 /** What holds for all processes at a report. */
-export interface Moment extends LeaseNews {
+export interface Moment extends LeaseNews, Members {
   readonly now: number;
+  /** The time of the report before; 0 without one. */
+  readonly before: number;
   readonly isFirst: boolean;
+  /** An outage that no report has shown. */
+  readonly unseen: Outage | null;
   readonly hasSkipped: boolean;
   readonly hasLeader: boolean;
-  /** The names of the nodes, by their client ports. */
-  readonly members: ReadonlyMap<number, string>;
-  readonly downPorts: ReadonlySet<number>;
   readonly faulted: ReadonlySet<number>;
   readonly memberOf: (connection: string) => string;
   readonly isRunning: (pid: number) => boolean;
@@ -37,20 +38,18 @@ export interface Moment extends LeaseNews {
 /** What one process has done, and what follows from it. */
 export class Conduct {
   readonly watches = new Watches();
-  readonly leases: Leases;
+  readonly #outages = new Outages();
+  readonly leases = new Leases(this.#outages);
   readonly verdicts: Verdicts;
   /** When it was found to have ended. */
   endedAt: number | null = null;
   readonly pid: number;
-  readonly #outages: Outages;
-  readonly #oneMember = new OneMember();
+  readonly #oneMember = new OneMember(this.#outages);
   readonly #polling = new Polling();
   readonly #open = new Set<string>();
 
-  constructor(id: string, process: ClientProcess, earlier: readonly Outage[]) {
+  constructor(id: string, process: ClientProcess) {
     this.pid = process.pid;
-    this.#outages = new Outages(earlier);
-    this.leases = new Leases(this.#outages);
     this.verdicts = new Verdicts(id, process);
   }
 
@@ -61,25 +60,36 @@ export class Conduct {
   }
 
   see({ connections, watches, leases, calls }: OwnTraffic, moment: Moment): void {
-    const { now, isFirst } = moment;
-    for (const connection of connections) {
-      const isNew = !isFirst && !this.#open.has(connection.id);
-      this.#oneMember.see(connection, isNew && moment.hasLeader && moment.downPorts.has(connection.port));
-      if (connection.end) this.#open.delete(connection.id);
-      else this.#open.add(connection.id);
+    const { now, before, isFirst, unseen } = moment;
+    if (isFirst) this.leases.forgetUntold(moment, before);
+    if (unseen) this.#outages.add(unseen);
+    for (const { id, end } of connections) {
+      if (end) this.#open.delete(id);
+      else this.#open.add(id);
     }
-    this.watches.see(watches, moment.memberOf);
+    // A first report repeats what had ended before it.
+    const since = isFirst ? before : -Infinity;
+    const ofWatches = watches.filter(({ end }) => end === null || end.by === 'client' || end.at > since);
+    const ofLeases = leases.filter(({ lastRenewedAt }) => lastRenewedAt > since);
+
+    this.#oneMember.see(
+      connections,
+      now,
+      ofWatches.some(({ end }) => end?.by === 'lost'),
+    );
+    this.watches.see(ofWatches, moment.memberOf);
     this.watches.seeReads(calls);
     if (moment.hasSkipped) this.watches.excuseUntil(now);
     for (const { calls: counted, end } of isFirst ? connections : [])
       if (READING_METHODS.some((method) => counted[method])) this.watches.excuseUntil(end?.at ?? now);
-    for (const lease of leases.toSorted((some, other) => some.lastRenewedAt - other.lastRenewedAt))
+    for (const lease of ofLeases.sort((some, other) => some.lastRenewedAt - other.lastRenewedAt))
       this.leases.see(lease);
     this.leases.update(new Map(connections.map(({ id, end }) => [id, end])), moment);
     this.#polling.see(calls);
   }
 
-  judge({ now, hasLeader, faulted, members, isRunning }: Moment): void {
+  judge(moment: Moment): void {
+    const { now, hasLeader, faulted, isRunning } = moment;
     const isConnected = this.#open.size > 0;
     this.#outages.note(now, this.endedAt === null && (!hasLeader || faulted.has(this.pid)));
     this.watches.forgetMended();
@@ -93,7 +103,7 @@ export class Conduct {
     this.verdicts.judge(now, [
       ...ofWatches,
       ...this.leases.suspicions(now),
-      ...this.#oneMember.suspicions(isConnected ? now : null, members),
+      ...this.#oneMember.suspicions(now, isConnected, moment),
       ...this.#polling.suspicions(now, () => this.watches.ranges()),
     ]);
     if (!isConnected && !isRunning(this.pid)) this.endedAt = now;

@@ -10,6 +10,8 @@ import type { Outage } from './outages';
 
 /** How many processes that have ended keep their findings, and their share in `recovery`. */
 const MAX_ENDED = 200;
+/** Reports come four times a second. */
+const MAX_REPORT_GAP_MS = 5000;
 
 export interface FindingsOptions {
   readonly history: History;
@@ -22,7 +24,9 @@ interface ClusterHealth extends Pick<Health, 'headline' | 'vacancy' | 'leader'> 
 
 /** The cluster at the time of a report. */
 export interface Circumstances {
-  readonly health: ClusterHealth | null;
+  readonly health: ClusterHealth;
+  /** Whether the report is the first after a time in which nobody followed them. */
+  readonly isFirst: boolean;
   /** With their client ports. */
   readonly nodes: readonly { readonly name: string; readonly port: number }[];
   /** The processes that the user has cut off or slowed down. */
@@ -44,7 +48,7 @@ export class Findings implements Disposable {
   readonly #lookups: GapLookups;
   #conducts: Conduct[] = [];
   readonly #connections = new Map<string, { readonly conduct: Conduct; readonly port: number }>();
-  #now: number | null = null;
+  #now = 0;
 
   constructor({ history, isRunning }: FindingsOptions) {
     this.#isRunning = isRunning;
@@ -59,8 +63,7 @@ export class Findings implements Disposable {
   /** Takes every report, also an empty one. */
   take(report: TrafficReport, circumstances: Circumstances): void {
     const moment = this.#momentOf(report, circumstances);
-    const earlier = moment.isFirst ? outagesBefore(report.at, circumstances.health) : [];
-    for (const connection of report.connections) this.#admit(connection, earlier);
+    for (const connection of report.connections) this.#admit(connection);
     const traffic = this.#byProcess(report);
     for (const conduct of this.#conducts) {
       conduct.see(traffic.get(conduct) ?? noTraffic(), moment);
@@ -76,7 +79,7 @@ export class Findings implements Disposable {
     const leases = { kept: 0, lost: 0, pending: 0 };
     let undecided = 0;
     for (const conduct of this.#conducts) {
-      const own = conduct.leases.counts(conduct.endedAt ?? this.#now ?? 0);
+      const own = conduct.leases.counts(conduct.endedAt ?? this.#now);
       watches.lost += conduct.watches.counts.lost;
       watches.resumed += conduct.watches.counts.resumed;
       leases.kept += own.kept;
@@ -91,17 +94,20 @@ export class Findings implements Disposable {
     this.#lookups.dispose();
   }
 
-  #momentOf(report: TrafficReport, { health, nodes, faulted }: Circumstances): Moment {
+  #momentOf(report: TrafficReport, { health, nodes, faulted, isFirst }: Circumstances): Moment {
     const members = new Map(nodes.map(({ name, port }) => [port, name]));
-    const down = new Set(health?.members.filter(({ isUp }) => !isUp).map(({ name }) => name));
+    const down = new Set(health.members.filter(({ isUp }) => !isUp).map(({ name }) => name));
     const renewedAt = new Map<string, number>();
     for (const { lease, lastRenewedAt } of report.leases)
       renewedAt.set(lease, Math.max(lastRenewedAt, renewedAt.get(lease) ?? 0));
+    const unseen = isFirst ? lastOutage(report.at, health) : sleepBetween(this.#now, report.at);
     return {
       now: report.at,
-      isFirst: this.#now === null,
+      before: this.#now,
+      isFirst,
+      unseen: unseen && unseen.to > this.#now ? unseen : null,
       hasSkipped: report.skipped > 0,
-      hasLeader: health !== null && health.leader !== null && health.vacancy === null,
+      hasLeader: health.leader !== null && health.vacancy === null,
       members,
       downPorts: new Set(nodes.filter(({ name }) => down.has(name)).map(({ port }) => port)),
       faulted,
@@ -116,10 +122,10 @@ export class Findings implements Disposable {
   }
 
   /** A connection whose process is unknown cannot be judged: its successor would not be recognised. */
-  #admit({ id, port, process }: SeenConnection, earlier: readonly Outage[]): void {
+  #admit({ id, port, process }: SeenConnection): void {
     if (process === null || this.#connections.has(id)) return;
     const known = this.#conducts.find(({ pid, endedAt }) => pid === process.pid && endedAt === null);
-    const conduct = known ?? new Conduct(id, process, earlier);
+    const conduct = known ?? new Conduct(id, process);
     if (!known) this.#conducts.push(conduct);
     this.#connections.set(id, { conduct, port });
   }
@@ -148,10 +154,14 @@ export class Findings implements Disposable {
 
 const noTraffic = (): OwnTraffic => ({ connections: [], watches: [], leases: [], calls: [] });
 
-/** What is known of the time before the first report. Unless an election tells, the cluster may have been down until now. */
-function outagesBefore(now: number, health: ClusterHealth | null): Outage[] {
-  const headline = health?.headline;
-  if (headline?.kind !== 'elected') return [{ from: now, to: now }];
+/** Unless an election tells, the cluster may have been down until now. */
+function lastOutage(now: number, { headline }: ClusterHealth): Outage {
+  if (headline.kind !== 'elected') return { from: now, to: now };
   const to = Date.parse(headline.at);
-  return [{ from: to - (headline.afterMs ?? 0), to }];
+  return { from: to - (headline.afterMs ?? 0), to };
+}
+
+/** While the machine sleeps, so do the clients. Their time begins again when it wakes. */
+function sleepBetween(before: number, now: number): Outage | null {
+  return now - before > MAX_REPORT_GAP_MS ? { from: now, to: now } : null;
 }

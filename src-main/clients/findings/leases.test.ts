@@ -68,6 +68,17 @@ describe('a lease', () => {
     expect(scene.findings.list.some(failsDrill)).toBe(false);
   });
 
+  it.each([
+    ['the machine slept', false],
+    ['nobody looked, and the relay has forgotten it', true],
+  ])('is no finding at once after an hour in which %s', async (_, isFirst) => {
+    const scene = await renewing();
+    scene.now += 3_600_000;
+    scene.isFirst = isFirst;
+    await scene.pass(isFirst ? 30 : 5);
+    expect(found(scene)).toEqual([]);
+  });
+
   it('that was renewed once, with no failure, is no finding', async () => {
     const scene = await renewing({ renewals: 1 });
     await scene.pass(30);

@@ -67,13 +67,19 @@ export class Leases {
     }
   }
 
+  /** After a time without reports, a lease that was in use `then` may have been revoked unseen. */
+  forgetUntold({ renewedAt }: LeaseNews, then: number): void {
+    for (const [lease, held] of this.#held)
+      if (!renewedAt.has(lease) && !this.#isLate(held, then)) this.#held.delete(lease);
+  }
+
   /** Also forgets the leases that have run out and need no finding. */
   suspicions(now: number): Suspicion[] {
     const found: Suspicion[] = [];
     for (const [lease, held] of this.#held) {
       const { ttl, renewedAt, everyMs, isGone } = held;
       const isAfterFailure = this.#hasFailed(held);
-      const isLate = now >= this.#outages.deadlineAfter(renewedAt, ttl * 1000);
+      const isLate = this.#isLate(held, now);
       // One renewal shows no intent to keep a lease.
       const isMeant = ttl > 0 && this.#latestNewAt <= renewedAt && (isAfterFailure || everyMs !== null);
       if (isMeant) {
@@ -102,9 +108,13 @@ export class Leases {
     for (const held of this.#held.values()) {
       if (held.isGone) counts.lost++;
       else if (!this.#hasFailed(held)) counts.kept++;
-      else counts[now >= this.#outages.deadlineAfter(held.renewedAt, held.ttl * 1000) ? 'lost' : 'pending']++;
+      else counts[this.#isLate(held, now) ? 'lost' : 'pending']++;
     }
     return counts;
+  }
+
+  #isLate({ renewedAt, ttl }: Held, now: number): boolean {
+    return now >= this.#outages.deadlineAfter(renewedAt, ttl * 1000);
   }
 
   /** Whether a failure came between its last renewal and the time of the next. A later one did not stop the renewals. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Scene } from './scene.fixture';
+import { isoAt } from './suspicion';
 
 describe('a client of one member', () => {
   it('is named after ten seconds, and no longer once it reaches another', async () => {
@@ -8,22 +9,26 @@ describe('a client of one member', () => {
     await scene.pass(9);
     expect(scene.findings.list).toEqual([]);
     await scene.pass(1);
-    expect(scene.standing('one-member')).toMatchObject([{ member: 'n1', members: 3, retries: 0 }]);
+    expect(scene.standing('one-member')).toMatchObject([{ member: 'n1', members: 3, strandedAt: null }]);
     scene.report({ connections: [scene.connection('c2', 2)] });
     expect(scene.findings.list).toEqual([]);
   });
 
-  it('is proven to know no other when it keeps trying a member that is down', async () => {
+  it.each([
+    ['busy', true, 1],
+    ['idle', false, 0],
+  ])('that is %s when the member dies is stranded: %s', async (_, isBusy, count) => {
     const scene = new Scene();
-    scene.report({ connections: [scene.connection('c1', 1)] });
+    const connection = scene.connection('c1', 1);
+    scene.report({ connections: [connection] });
+    await scene.pass(2, () => ({ connections: isBusy ? [connection] : [] }));
     scene.down.add('n1');
-    const attempt = () => ({
-      connections: [scene.connection(`c${scene.now}`, 1, { end: { at: scene.now, by: 'node' } })],
-    });
-    await scene.pass(0.5, attempt);
+    const end = { at: scene.now, by: 'node' } as const;
+    scene.report({ connections: [{ ...connection, end }] });
+    await scene.pass(9);
     expect(scene.findings.list).toEqual([]);
-    await scene.pass(0.5, attempt);
-    expect(scene.standing('one-member')).toMatchObject([{ retries: 4 }]);
+    await scene.pass(2);
+    expect(scene.standing('one-member')).toMatchObject(Array(count).fill({ strandedAt: isoAt(end.at) }));
   });
 
   it.each([

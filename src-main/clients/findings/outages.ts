@@ -12,10 +12,11 @@ export interface Outage {
 
 /** The times at which a client could not work: the cluster had no leader, or the user had cut it off or slowed it down. */
 export class Outages {
-  #all: readonly Outage[];
+  #all: readonly Outage[] = [];
 
-  constructor(earlier: readonly Outage[] = []) {
-    this.#all = earlier;
+  add({ from, to }: Outage): void {
+    this.note(from, true);
+    this.note(to, false);
   }
 
   note(now: number, isOut: boolean): void {

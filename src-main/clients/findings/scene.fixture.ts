@@ -16,6 +16,8 @@ const STEP_MS = 250;
 /** A cluster of n1 to n3 on ports 1 to 3, and a client with pid 1, whose time a test moves. Each act is one report. */
 export class Scene {
   now = 0;
+  /** Whether the next report is a first one. */
+  isFirst = true;
   hasLeader = true;
   size = 3;
   readonly down = new Set<string>();
@@ -58,6 +60,7 @@ export class Scene {
       ...parts,
     };
     this.findings.take(report, this.#circumstances());
+    this.isFirst = false;
   }
 
   /** Lets time pass, with a report of `parts` at each step. */
@@ -104,7 +107,12 @@ export class Scene {
     const leader = { memberId: '3', name: 'n3', term: '2' };
     const members = nodes.map(({ name }) => ({ name, isUp: !this.down.has(name) }));
     const health = this.hasLeader ? { leader, vacancy: null } : ({ leader: null, vacancy: 'none' } as const);
-    return { nodes, faulted: this.faulted, health: { ...health, headline: { kind: 'waiting' }, members } };
+    return {
+      nodes,
+      isFirst: this.isFirst,
+      faulted: this.faulted,
+      health: { ...health, headline: { kind: 'waiting' }, members },
+    };
   }
 }
 

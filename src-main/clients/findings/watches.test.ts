@@ -94,6 +94,15 @@ describe('a lost watch', () => {
     expect(scene.standing('watch-lost')).toMatchObject([{ cause: 'compaction', revision: '40' }]);
   });
 
+  it('is counted once when a first report repeats it', () => {
+    const scene = new Scene();
+    const watches = [scene.watch('w1', 'c1', { end: { at: 1, by: 'lost' } })];
+    scene.report({ connections: [scene.connection('c1', 1)], watches });
+    scene.isFirst = true;
+    scene.report({ connections: [scene.connection('c1', 1)], watches });
+    expect(scene.findings.recovery().watches.lost).toBe(1);
+  });
+
   it('is one finding for thousands of watches', async () => {
     const scene = new Scene();
     const end = { at: 1, by: 'lost' } as const;

@@ -67,16 +67,19 @@ export class Watches {
     this.#broken = this.#broken.filter(({ isMended }) => !isMended);
   }
 
-  #pair(lost: readonly BrokenWatch[], candidates: Watch[]): void {
-    candidates.sort((some, other) => some.requestedAt - other.requestedAt);
-    for (const broken of lost.filter(({ isResumed }) => !isResumed)) {
+  #pair(lost: readonly BrokenWatch[], candidates: readonly Watch[]): void {
+    const waiting = lost.filter(({ isResumed }) => !isResumed);
+    const earliest = Math.min(...waiting.map(({ loss }) => loss.at));
+    const mayFollow = (at: number, { end, requestedAt }: Watch) => end === null || requestedAt >= at;
+    const later = candidates
+      .filter((each) => mayFollow(earliest, each))
+      .sort((some, other) => some.requestedAt - other.requestedAt);
+    for (const broken of waiting) {
       const { watch, loss } = broken;
-      const later = candidates.filter(
-        ({ id, end, requestedAt }) => id !== watch.id && (end === null || requestedAt >= loss.at),
-      );
+      const fits = (each: Watch) => each.id !== watch.id && mayFollow(loss.at, each);
       const next =
-        later.find(({ key, rangeEnd }) => key === watch.key && rangeEnd === watch.rangeEnd) ??
-        later.find(({ range }) => overlaps(range, watch.range));
+        later.find((each) => each.key === watch.key && each.rangeEnd === watch.rangeEnd && fits(each)) ??
+        later.find((each) => fits(each) && overlaps(each.range, watch.range));
       if (!next) continue;
       broken.resume(next);
       this.counts.resumed++;

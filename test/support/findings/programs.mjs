@@ -3,12 +3,13 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Etcd3 } from 'etcd3';
+import { ConnectionPool } from 'etcd3/lib/connection-pool.js';
 
 const [name, ...endpoints] = process.argv.slice(2);
 const [first, second] = endpoints.map((hosts) => new Etcd3({ hosts }));
-const all = new Etcd3({ hosts: endpoints });
+const all = new Etcd3({ hosts: endpoints.toReversed() });
 const range = { key: Buffer.from('/app/'), range_end: Buffer.from('/app0') };
-const TTL = 5;
+const TTL = 8;
 
 const say = (word) => process.stdout.write(`${word}\n`);
 /** Stands for a back-off, during which the test writes keys. */
@@ -42,6 +43,14 @@ async function renew(client, ID) {
   say('lost');
 }
 
+/** etcd3 picks a host at random. With its option for tests, it takes the last of its list. */
+async function onFirstEndpoint(open) {
+  ConnectionPool.deterministicOrder = true;
+  await open();
+  ConnectionPool.deterministicOrder = false;
+  say('ready');
+}
+
 const grant = async () => (await first.leaseClient.leaseGrant({ TTL })).ID;
 
 async function resumeWith(resume) {
@@ -55,10 +64,7 @@ const programs = {
   'all-endpoints': () => every(200, () => all.put('/beat').value('1').exec()),
 
   'watches-once': () => watch(first),
-  'library-watch': async () => {
-    await all.watch().prefix('/app/').create();
-    say('ready');
-  },
+  'library-watch': () => onFirstEndpoint(() => all.watch().prefix('/app/').create()),
   'cancels-its-watch': async () => {
     await (await first.watch().prefix('/app/').create()).cancel();
     say('ready');
@@ -84,7 +90,8 @@ const programs = {
       ),
     ),
 
-  'renews-once': async () => renew(first, await grant()),
+  'renews-on-one-stream': async () => renew(first, await grant()),
+  'library-lease': () => onFirstEndpoint(() => once(all.lease(TTL), 'keepaliveSucceeded')),
   'renews-elsewhere': async () => {
     const id = await grant();
     await renew(first, id);
