@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Disposable } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
 import { RelayKeeper } from '../../src-main/local/links/relay-keeper';
 import type { ListenAddress, PortPlan, RuledLink } from '../../src-main/local/relay/protocol';
+import type { TrafficReport } from '../../src-main/local/relay/traffic';
 import { processesWith } from './app/leaks';
 import { launcher } from './launcher';
 
@@ -43,6 +45,10 @@ export class TestRelay {
 
   drop(one: number, other: number): Promise<void> {
     return this.#keeper.update({ kind: 'drop', between: [one, other] });
+  }
+
+  followTraffic(listener: (report: TrafficReport) => void): Disposable {
+    return this.#keeper.followTraffic(listener);
   }
 
   async dispose(): Promise<void> {

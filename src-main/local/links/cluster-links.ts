@@ -32,6 +32,7 @@ export class ClusterLinks implements Disposable {
   readonly #relay: RelayKeeper;
   /** The nodes that are about to start, and where they will listen. */
   readonly #starting = new Map<LocalNode, Listening>();
+  #closedToPeers: readonly LocalNode[] = [];
 
   constructor(cluster: Linked, options: RelayOptions) {
     this.#cluster = cluster;
@@ -55,6 +56,17 @@ export class ClusterLinks implements Disposable {
     const detail = this.#relay.problem;
     if (detail !== null) throw new Failure('RELAY_FAILED', { node: node.name, detail });
     return listening;
+  }
+
+  /** Keeps the peer ports of these nodes closed during `work`, which starts them. */
+  async withPeerPortsClosed<T>(nodes: readonly LocalNode[], work: () => Promise<T>): Promise<T> {
+    this.#closedToPeers = nodes;
+    try {
+      return await work();
+    } finally {
+      this.#closedToPeers = [];
+      await this.update();
+    }
   }
 
   /** Closes the ports of those of these nodes that got no process. */
@@ -150,7 +162,10 @@ export class ClusterLinks implements Disposable {
     const { nodes, record } = this.#cluster;
     const planned = nodes.flatMap((node) => {
       const listening = node.listening ?? this.#starting.get(node);
-      return listening ? nodePlan(node, listening) : [];
+      if (!listening) return [];
+      const plan = nodePlan(node, listening);
+      const isClosed = this.#closedToPeers.includes(node);
+      return { ...plan, ports: plan.ports.filter(({ kind }) => !isClosed || kind !== 'peer') };
     });
     return {
       nodes: planned.filter(({ ports }) => ports.length > 0),
