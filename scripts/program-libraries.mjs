@@ -1,7 +1,7 @@
 // Downloads the etcd libraries that the programs of resources/programs/ use, into .cache/programs/. The tests run the
 // programs of each language that is ready there. Exits with 1 if a language could not be set up.
 //
-//   node scripts/program-libraries.mjs [go] [python] [python-etcd3] [node] [java]
+//   node scripts/program-libraries.mjs [go] [python] [python-etcd3] [java]
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
@@ -30,7 +30,6 @@ const SETUPS = {
   python: (run) => run('python3 -m pip install --target . aetcd==1.0.0 etcd-sdk-python==0.0.7'),
   // For the tests of the Clients view. Its generated code needs protobuf 3, which the others cannot use.
   'python-etcd3': (run) => run('python3 -m pip install --target . etcd3==0.12.0 protobuf==3.20.3'),
-  node: (run) => run('npm install --prefix . --ignore-scripts --no-audit etcd3@1.1.2'),
   async java(run, folder) {
     await writeFile(join(folder, 'pom.xml'), POM);
     await run('mvn --batch-mode --quiet dependency:copy-dependencies -DoutputDirectory=.');

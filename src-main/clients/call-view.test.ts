@@ -7,7 +7,7 @@ import { callView } from './call-view';
 function call(key: string | null, more: Partial<SeenCall> = {}, client = '7'): LoggedCall {
   const request = { method: 'Put', key: key === null ? null : btoa(key), rangeEnd: null, lease: null };
   const answer = { startedAt: 0, durationMs: 1, status: 0, message: null, revision: '2' };
-  const seen = { connection: 'a', ...request, ...answer, ...more };
+  const seen = { connection: 'a', reads: [], ...request, ...answer, ...more };
   return { kind: 'call', call: seen, client, process: null, member: `n${client}` };
 }
 

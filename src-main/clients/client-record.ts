@@ -106,7 +106,7 @@ export class ClientRecord {
       connectedAt: isoTime(this.#connectedAt),
       endedAt: endedAt === null ? null : isoTime(endedAt),
       ...this.#totals,
-      callsPerSecond: endedAt === null ? this.#rate() : 0,
+      callsPerSecond: this.#rate(),
       watches: [...this.watches.values()].filter(({ end }) => end === null).length,
       leases: this.distinctLeases().filter((lease) => this.isRenewed(lease, now)).length,
     };

@@ -111,11 +111,11 @@ export class ClientObserver implements Disposable {
       this.#isCurrent = true;
       if (isFirst && this.log.visibleEnd > this.log.first)
         this.log.add([{ kind: 'unobserved', since: isoTime(this.#roster.at), at: isoTime(report.at) }]);
-      this.#take(isFirst ? this.#roster.changesIn(report) : report);
+      this.#take(isFirst ? this.#roster.changesIn(report) : report, isFirst);
     });
   }
 
-  #take(report: TrafficReport): void {
+  #take(report: TrafficReport, isFirst: boolean): void {
     const cluster = this.#cluster.current();
     if (!cluster) return;
     this.#roster.take(report);
@@ -124,6 +124,7 @@ export class ClientObserver implements Disposable {
       this.log.add([{ kind: 'skipped', at: isoTime(report.at), calls: report.skipped }]);
     this.#roster.trim(this.#faults());
     this.findings.take(report, {
+      isFirst,
       health: healthOf(this.#cluster.members(), { cluster }),
       nodes: cluster.nodes.map(({ name, clientPort }) => ({ name, port: clientPort })),
       faulted: new Set(this.#cluster.faults.value.map(({ pid }) => pid)),
@@ -132,10 +133,12 @@ export class ClientObserver implements Disposable {
     this.#reports.emit(report);
   }
 
-  #entryOf(call: SeenCall): LogEntry | null {
-    const origin = this.#roster.originOf(call.connection);
+  #entryOf(seen: SeenCall): LogEntry | null {
+    const origin = this.#roster.originOf(seen.connection);
     if (!origin) return null;
     const { client, connection } = origin;
+    // No row shows the reads of a transaction, which can be many.
+    const call = seen.reads.length > 0 ? { ...seen, reads: [] } : seen;
     return { kind: 'call', call, client: client.id, process: client.process, member: connection.member };
   }
 

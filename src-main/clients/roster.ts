@@ -72,7 +72,7 @@ export class Roster {
       const origin = this.originOf(lease.connection);
       origin?.client.leases.set(lease.id, { ...lease, member: origin.connection.member });
     }
-    for (const client of this.#records.values()) if (client.endedAt === null) client.sample(at);
+    for (const client of this.#records.values()) client.sample(at);
   }
 
   /** Forgets the oldest of what has ended. `faults` go by a client's ID. */
