@@ -5,6 +5,7 @@ import { addCompletion } from './completion/definition';
 import { addDrill } from './drill/definition';
 import { addExplain } from './explain/definition';
 import { newProgram, parse } from './frame/parse';
+import { addGenerate } from './generate/definition';
 import { addKeyCommands } from './keys/definitions';
 import { addOpen } from './open/definition';
 import { addRun } from './run/definition';
@@ -30,6 +31,7 @@ export function runProgram(args: readonly string[]): Promise<number> {
   addOpen(program);
   addServe(program);
   addClusterCommands(program);
+  addGenerate(program);
   addKeyCommands(program);
   program.commandsGroup(texts.groups.upkeep);
   addDoctor(program);

@@ -1,6 +1,7 @@
 import { checkpoints } from './en-checkpoints';
 import { clusters } from './en-clusters';
 import { drill } from './en-drill';
+import { generate } from './en-generate';
 import { guards } from './en-guards';
 import { open, serve } from './en-hosts';
 import { run } from './en-run';
@@ -23,6 +24,7 @@ export const en = {
   run,
   serve,
   doctor,
+  generate,
   snapshot,
   storage,
 

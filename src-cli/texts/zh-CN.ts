@@ -3,6 +3,7 @@ import type { en } from './en';
 import { checkpoints } from './zh-CN-checkpoints';
 import { clusters } from './zh-CN-clusters';
 import { doctor } from './zh-CN-doctor';
+import { generate } from './zh-CN-generate';
 import { drill } from './zh-CN-drill';
 import { guards } from './zh-CN-guards';
 import { open, serve } from './zh-CN-hosts';
@@ -46,6 +47,7 @@ export const zhCN = {
   run,
   serve,
   doctor,
+  generate,
   snapshot,
   storage,
 

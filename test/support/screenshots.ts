@@ -19,6 +19,7 @@ import { type Screen, screens } from './screens';
 import { ServedApp, WINDOW } from './app/served-app';
 import { backupScreens } from './backup-screens';
 import { checkpointScreens } from './checkpoint-screens';
+import { snippetScreens } from './snippet-screens';
 import { clientScreens } from './client-screens';
 import { healthScreens } from './health-screens';
 import { metricsScreens } from './metrics-screens';
@@ -64,6 +65,7 @@ const upkeep = [
   ...clientScreens,
   ...usageScreens,
   ...checkpointScreens,
+  ...snippetScreens,
   ...backupScreens,
   ...snapshotScreens,
   ...metricsScreens,
