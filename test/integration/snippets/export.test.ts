@@ -48,21 +48,19 @@ async function expectServing({ nodes, security, user }: ExportedCluster, tls: st
     execute('etcdctl', [`--endpoints=${nodes.map(({ clientUrl }) => clientUrl).join()}`, ...args], {
       env: { ...cleanEnv(), PATH },
     });
-  const needed = [
-    ...(hasTls(security) ? [[`--cacert=${tls}/ca.crt`]] : []),
-    ...(security === 'mutual-tls' ? [[`--cert=${tls}/client.crt`, `--key=${tls}/client.key`]] : []),
-    ...(user ? [['--user=root', `--password=${ROOT_PASSWORD}`]] : []),
+  const all = [
+    ...(hasTls(security) ? [`--cacert=${tls}/ca.crt`] : []),
+    ...(security === 'mutual-tls' ? [`--cert=${tls}/client.crt`, `--key=${tls}/client.key`] : []),
+    ...(user ? ['--user=root', `--password=${ROOT_PASSWORD}`] : []),
   ];
-  const all = needed.flat();
   await until('a write succeeds', () => etcdctl(...all, 'put', 'a', 'b').catch(() => null), {
     deadlineMs: 60_000,
     everyMs: 300,
   });
   expect((await etcdctl(...all, 'member', 'list')).stdout.trim().split('\n')).toHaveLength(nodes.length);
-  if (needed.length > 0)
-    await expect(
-      etcdctl(...needed.slice(0, -1).flat(), '--command-timeout=1s', 'put', 'a', 'b'),
-    ).rejects.toThrow();
+  const put = (...args: string[]) => etcdctl(...args, '--command-timeout=1s', 'put', 'a', 'b');
+  if (user) await expect(put(...all, '--password=wrong')).rejects.toThrow('authentication failed');
+  if (security === 'mutual-tls') await expect(put(`--cacert=${tls}/ca.crt`)).rejects.toThrow();
 }
 
 async function startScript(folder: string, password = ROOT_PASSWORD) {
@@ -105,7 +103,10 @@ it.for([
       script.interrupt();
       await script.ended;
     }
-    if (user) expect(await (await startScript(folder, 'wrong')).ended).toBe(1);
+    if (!user) return;
+    const wrong = await startScript(folder, 'wrong');
+    expect(await wrong.ended).not.toBe(0);
+    expect(wrong.output()).toContain('authentication failed');
   },
 );
 
@@ -161,7 +162,7 @@ it('the units are valid, and their commands make a secured cluster', LONG, async
   const cluster = await clusterOf(3, 'mutual-tls', 'root');
   const { files } = await exportSnippet(cluster, 'systemd');
   const here = (text: string) =>
-    text.replace('ExecStart=etcd', `ExecStart=${etcd.folder}/etcd`).replaceAll(' /etc/', ' ./etc/');
+    text.replace('ExecStart=etcd', `ExecStart=${etcd.folder}/etcd`).replace(/([ =])\/etc\//g, '$1./etc/');
   const folder = await savedIn(files.map(({ name, text }) => ({ name, text: here(text) })));
   await mkdir(join(folder, 'etc/systemd/system'), { recursive: true });
   const units = files.filter(({ name }) => name.endsWith('.service'));
