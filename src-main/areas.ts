@@ -83,14 +83,10 @@ const areas = {
   jobs: jobsArea,
 } satisfies { readonly [Name in AreaName]: OpenArea<AreaServices, Name> };
 
-type Routers = { readonly [Name in AreaName]: Awaited<ReturnType<(typeof areas)[Name]>>['router'] };
-
-/** Combines the procedures of all areas, for any transport. */
-function joined(os: Implementer, routers: Routers) {
-  return os.router(routers);
-}
-
-export type EngineRouter = ReturnType<typeof joined>;
+/** The procedures of all areas, for any transport. */
+export type EngineRouter = {
+  readonly [Name in AreaName]: Awaited<ReturnType<(typeof areas)[Name]>>['router'];
+};
 
 /** What a transport serves: all areas in the app, some of them in a test. */
 export type ServedRouter = Partial<EngineRouter>;
@@ -117,5 +113,6 @@ export async function openAreas(
     opened(area);
     routers[name] = area.router;
   }
-  return joined(os, routers as Routers);
+  // `os.router` would make the same check, but copy every procedure with all its errors: a tenth of the engine's start.
+  return routers as EngineRouter satisfies Parameters<Implementer['router']>[0];
 }

@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import type { BuildOrder } from '@shared/contract/cluster-files';
 import type { ClusterSecurity } from '@shared/contract/local-security';
-import { MAX_NODES } from '@shared/contract/local';
 import { clusterFileIn } from '../../src-main/base/files/cluster-file-path';
 import { withHome } from '../../src-main/base/files/typed-path';
 import type { EngineClient } from '../../src-main/control/client';
@@ -26,8 +25,7 @@ export async function orderOf(
 ): Promise<BuildOrder> {
   const { options, signal } = invocation;
   const { nodes, security, file = clusterFileIn(process.cwd()) ?? false } = options;
-  if (nodes !== undefined && !(Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_NODES))
-    throw new CommandError('USAGE', texts.run.badSize(MAX_NODES));
+  if (nodes !== undefined) await checkSize(nodes);
   const path = file === false ? null : resolve(withHome(file));
   const summary = path === null ? null : (await engine.clusterFiles.read({ path }, { signal })).summary;
   const env = Object.fromEntries((summary?.variables ?? []).map((name) => [name, process.env[name]]));
@@ -38,4 +36,11 @@ export async function orderOf(
   if ('path' in found) return { ...order, etcdPath: found.path };
   const kept = await (await import('./keep-etcd')).downloadAndKeep(found.download, invocation);
   return { ...order, etcdPath: (await engine.toolchain.admit({ path: kept })).path };
+}
+
+async function checkSize(nodes: number): Promise<void> {
+  // The contract's schemas take as long to load as the rest of the command.
+  const { MAX_NODES } = await import('@shared/contract/local');
+  if (!Number.isInteger(nodes) || nodes < 1 || nodes > MAX_NODES)
+    throw new CommandError('USAGE', texts.run.badSize(MAX_NODES));
 }

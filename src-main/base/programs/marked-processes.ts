@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setImmediate } from 'node:timers/promises';
 import { RUN_VARIABLE } from './run-variable';
 
 export interface MarkedProcess {
@@ -14,10 +14,11 @@ export interface MarkedProcess {
 
 /** A process that waits for a disk or a network drive cannot be killed meanwhile. Milliseconds. */
 const GIVE_UP_MS = 5000;
+const LOOK_MS = 5;
 
 /**
  * Kills the processes with the mark of `folder`, the process `command`, and their descendants, and waits until they are gone. Spares
- * this process. Windows shows no environment of another process, so there it reaches only the tree of `command`.
+ * this process, and blocks it meanwhile. Windows shows no environment of another process, so there it reaches only the tree of `command`.
  */
 export async function killMarked(folder: string, command: number | null): Promise<void> {
   if (process.platform === 'win32') {
@@ -29,20 +30,27 @@ export async function killMarked(folder: string, command: number | null): Promis
   let left = command === null ? [] : [command];
   // A process can start another one between the look and the kill.
   while (performance.now() < deadline) {
-    left = toKill(list(folder), left, process.pid).filter(kill);
-    if (left.length === 0) return;
-    await sleep(1);
+    const found = toKill(list(folder), left, process.pid).filter(({ pid }) => kill(pid));
+    if (found.length === 0) return;
+    left = found.map(({ pid }) => pid);
+    // Given time, an engine in this process would replace its relay. So the event loop turns only to reap the zombies.
+    if (found.every(({ isZombie }) => isZombie)) await setImmediate();
+    else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOOK_MS);
   }
 }
 
-/** The PIDs of the marked and the `known` processes, with their descendants. A zombie counts only if `self` has yet to reap it. */
-export function toKill(all: readonly MarkedProcess[], known: readonly number[], self: number): number[] {
+/** The marked and the `known` processes, with their descendants. A zombie counts only if `self` has yet to reap it. */
+export function toKill(
+  all: readonly MarkedProcess[],
+  known: readonly number[],
+  self: number,
+): MarkedProcess[] {
   const others = all.filter(({ pid, parent, isZombie }) => pid !== self && (!isZombie || parent === self));
   const found = new Set(others.filter(({ pid, mark }) => mark === 'own' || known.includes(pid)));
   // The loop also visits what it adds.
   for (const { pid } of found)
     for (const child of others) if (child.parent === pid && child.mark === 'none') found.add(child);
-  return [...found].map(({ pid }) => pid);
+  return [...found];
 }
 
 /** False for a process that is gone, or another user's. */

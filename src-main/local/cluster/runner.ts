@@ -9,6 +9,7 @@ import type { Saver } from '../record/saver';
 import { refuseOwnFlags } from '../record/tuning';
 import type { ChosenEtcd } from './chosen-etcd';
 import type { ClusterWatch } from './cluster-watch';
+import { startFirstTime } from './first-start';
 import type { KeepRunning } from './keep-running';
 import { portTaken, refuseHeldData } from './refusals';
 import { startNodes } from './start-nodes';
@@ -83,6 +84,12 @@ export class Runner {
     first.fail(taken);
     void saver.keepSaved();
     throw taken;
+  }
+
+  /** The first start of all nodes, whose etcd and ports are already checked. Returns the failures. */
+  launchNew(): Promise<Failure[]> {
+    const { nodes, links } = this.#cluster;
+    return startFirstTime(nodes, links, () => this.launch(nodes, null));
   }
 
   /** Starts a node that forgets the other members. */
