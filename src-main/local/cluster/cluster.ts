@@ -234,7 +234,7 @@ export class LocalCluster implements Disposable {
   async startNew(): Promise<Failure[]> {
     let failures: Failure[] = [];
     await this.#busy.onCluster('starting', async () => {
-      failures = await this.#runner.launch(this.nodes, null);
+      failures = await this.#runner.launchNew();
     });
     return failures;
   }
