@@ -8,7 +8,10 @@ const onRail = useAreas().flatMap(({ id, view }) => (view?.place === 'rail' ? [{
 </script>
 
 <template>
-  <nav class="flex w-16 shrink-0 flex-col gap-1 border-r border-line p-1.5" :aria-label="t('shell.areas')">
+  <nav
+    class="flex w-16 shrink-0 flex-col gap-1 overflow-x-hidden overflow-y-auto border-r border-line p-1.5 [scrollbar-width:none]"
+    :aria-label="t('shell.areas')"
+  >
     <button
       v-for="area in onRail"
       :key="area.id"

@@ -10,7 +10,7 @@ it('by keyboard, a user finds etcdctl among the clients, cuts it off, restores i
   const { page } = await launch(await forTest(TestHome.make()));
   const [cluster, view, keyboard] = [new ClusterView(page), new ClientsView(page), new Keyboard(page)];
   await cluster.createWithOneClick();
-  const { leader } = await cluster.untilLed(3);
+  await cluster.untilLed(3);
   await view.open();
 
   const watcher = kept(view.etcdctl('watch', '--prefix', '/app/'));
@@ -39,8 +39,7 @@ it('by keyboard, a user finds etcdctl among the clients, cuts it off, restores i
   await keyboard.activate(page.getByRole('button', { name: 'Kill leader' }));
   await page
     .getByRole('main')
-    .getByRole('status')
-    .filter({ hasText: new RegExp(`^\\s*(?!${leader})n\\d (has led|leads)`) })
+    .getByText(/was killed at .* took over/)
     .waitFor();
 
   await keyboard.activate(details.getByRole('link', { name: '/app/…' }).first());

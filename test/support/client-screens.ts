@@ -17,10 +17,7 @@ export const clientScreens: readonly Screen[] = [
       const shop = view.node(resolve('test/support/clients/shop.cjs'));
       programs = [shop, view.etcdctl('watch', '--prefix', '/orders/'), view.etcdctl('lock', '/locks/report')];
       await view.row(shop).click();
-      await page
-        .getByRole('region', { name: 'Findings' })
-        .getByText(/^Polls/)
-        .waitFor();
+      await page.getByRole('region', { name: 'Findings' }).getByRole('listitem').nth(1).waitFor();
     },
   },
   {

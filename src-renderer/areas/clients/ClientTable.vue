@@ -63,7 +63,10 @@ const active = computed({
           >
             <template v-for="id in shown" :key="id">
               <span v-if="id === 'state'" class="cell flex">
-                <UiBadge :tone="stateOf(row).tone">{{ stateOf(row).text }}</UiBadge>
+                <!-- On a selected row, the badge's tint alone has too little contrast. -->
+                <span class="flex rounded-sm bg-surface"
+                  ><UiBadge :tone="stateOf(row).tone">{{ stateOf(row).text }}</UiBadge></span
+                >
               </span>
               <span
                 v-else-if="id === 'process' || id === 'members'"

@@ -39,10 +39,6 @@ const slowing = shallowRef<Client | null>(null);
 const actions = useClientActions(cluster.id, (client) => (slowing.value = client));
 registerCommands(() => actions.commands(t('clients.title'), selected.value));
 
-function selectProcess(pid: number): void {
-  view.selected = clients.value.find(({ process }) => process?.pid === pid)?.id ?? null;
-}
-
 /** The focus returns to where the user chose the client. */
 function closeDetails(): void {
   view.selected = null;
@@ -58,7 +54,7 @@ function closeDetails(): void {
     <div v-if="state && clients.length > 0" class="flex min-h-0 flex-1">
       <div class="flex min-w-0 flex-1 flex-col overflow-y-auto">
         <ClientTable ref="table" :clients="clients" :more-ended="state.moreEnded" :actions="actions" />
-        <FindingList :findings="state.findings" @select="selectProcess" />
+        <FindingList :findings="state.findings" :clients="clients" />
         <UiBanner
           v-if="isEncrypted"
           class="m-3"

@@ -73,7 +73,12 @@ export default {
     invalid: 'Type a whole number from 1 to {max}.',
     submit: 'Slow down',
   },
-  findings: { label: 'Findings', select: 'Show this client’s details', resolved: 'resolved at {at}' },
+  findings: {
+    label: 'Findings',
+    count: '{n} finding | {n} findings',
+    select: 'Show this client’s details',
+    resolved: 'resolved at {at}',
+  },
   details: {
     none: 'None',
     first: 'Only the first {n} are listed.',

@@ -74,7 +74,12 @@ export default {
     invalid: '请输入 1 到 {max} 之间的整数。',
     submit: '减速',
   },
-  findings: { label: '发现的问题', select: '显示此客户端的详情', resolved: '已于 {at} 解决' },
+  findings: {
+    label: '发现的问题',
+    count: '发现 {n} 个问题',
+    select: '显示此客户端的详情',
+    resolved: '已于 {at} 解决',
+  },
   details: {
     none: '无',
     first: '只列出前 {n} 个。',

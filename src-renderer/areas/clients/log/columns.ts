@@ -14,7 +14,7 @@ export type CallColumn = (typeof ids)[number];
 
 const looks: Readonly<Record<CallColumn, Omit<Column<string>, 'id' | 'title'>>> = {
   time: { width: 86 },
-  client: { width: 110, grows: 1 },
+  client: { width: 110, grows: 3 },
   member: { width: 56 },
   method: { width: 100, names: true },
   key: { width: 100, grows: 2, names: true },
