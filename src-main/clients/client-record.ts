@@ -87,8 +87,7 @@ export class ClientRecord {
     const byId = new Map<string, Served<SeenLease>>();
     for (const lease of this.leases.values()) {
       const other = byId.get(lease.lease);
-      const latest = other && other.lastRenewedAt > lease.lastRenewedAt ? other : lease;
-      byId.set(lease.lease, { ...latest, renewals: lease.renewals + (other?.renewals ?? 0) });
+      byId.set(lease.lease, other ? merged(lease, other) : lease);
     }
     return [...byId.values()];
   }
@@ -119,13 +118,19 @@ export class ClientRecord {
   }
 }
 
+function merged(one: Served<SeenLease>, other: Served<SeenLease>): Served<SeenLease> {
+  const latest = other.lastRenewedAt > one.lastRenewedAt ? other : one;
+  return { ...latest, renewals: one.renewals + other.renewals };
+}
+
 /** Keeps the `MAX_DETAILS` latest of the items that have ended, and returns the IDs of the others. */
 function dropOldest<T>(items: Map<string, T>, endOf: (item: T) => number | undefined): string[] {
   if (items.size <= MAX_DETAILS) return [];
-  const ended = [...items].flatMap(([id, item]) => {
+  const ended: { id: string; at: number }[] = [];
+  for (const [id, item] of items) {
     const at = endOf(item);
-    return at === undefined ? [] : { id, at };
-  });
+    if (at !== undefined) ended.push({ id, at });
+  }
   const dropped = ended.sort((one, other) => other.at - one.at).slice(MAX_DETAILS);
   for (const { id } of dropped) items.delete(id);
   return dropped.map(({ id }) => id);
