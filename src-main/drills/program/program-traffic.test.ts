@@ -25,6 +25,7 @@ const call = (startedAt: number, more: Partial<SeenCall> = {}): SeenCall => ({
   key: 'YQ==',
   rangeEnd: null,
   lease: null,
+  reads: [],
   startedAt,
   durationMs: 10,
   status: 0,
