@@ -20,7 +20,7 @@ interface Place {
 
 /** What all forms of an export say about a cluster. */
 export class ExportPlan {
-  /** For files, units and containers. Of the cluster's name, only letters and digits of ASCII remain. */
+  /** For files, units and containers. The cluster's ID stands in for the letters of its name that are not ASCII. */
   readonly name: string;
   readonly nodes: readonly Node[];
   readonly hasTls: boolean;
@@ -28,8 +28,9 @@ export class ExportPlan {
   readonly hasPassword: boolean;
 
   constructor(readonly cluster: ExportedCluster) {
-    const words = cluster.name.toLowerCase().match(/[a-z\d]+/g) ?? [cluster.id];
-    this.name = ['etcd', ...words].join('-');
+    const words = cluster.name.toLowerCase().match(/[a-z\d]+/g) ?? [];
+    const isWhole = words.length > 0 && /^[ -~]+$/.test(cluster.name);
+    this.name = ['etcd', ...words, ...(isWhole ? [] : [cluster.id])].join('-');
     this.nodes = withoutRemoved(cluster.nodes);
     this.hasTls = hasTls(cluster.security);
     this.hasPassword = cluster.security === 'password' || cluster.user !== null;

@@ -21,7 +21,7 @@ async function copy(): Promise<void> {
 </script>
 
 <template>
-  <div class="flex min-w-0 items-center justify-between gap-2">
+  <div class="flex min-w-0 items-center gap-2">
     <span class="font-mono text-sm wrap-anywhere" :class="{ 'select-text': !secret }">{{ text }}</span>
     <UiIconButton size="sm" :icon="Copy" :label="t('snippets.copyOf', { what: label })" @click="copy" />
   </div>
