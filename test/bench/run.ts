@@ -14,6 +14,7 @@ const benches: Readonly<Record<string, () => Promise<void>>> = {
   link: async () => (await import('./link')).link(),
   list: async () => (await import('./scale/list')).list(),
   memory: async () => (await import('./scale/memory')).memory(),
+  relay: async () => (await import('./relay')).relay(),
   route: async () => (await import('./scale/route')).route(),
   run: async () => (await import('./throwaway')).throwaway(),
   scroll: async () => (await import('./scale/scroll')).scroll(),
