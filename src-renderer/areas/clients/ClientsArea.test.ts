@@ -217,7 +217,7 @@ it('links a client’s watches to Keys, and its leases to Leases', async () => {
     `#/keys?local=${cluster}&prefix=a`,
     `#/leases?local=${cluster}&lease=000000000000007b`,
   ]);
-  expect(view.text()).toMatch(/Lost at .*from a up to x.*lapsed.*TTL 10 s · renewed 4 times/s);
+  expect(view.text()).toMatch(/Lost at .*from a up to x.*no longer renewed.*TTL 10 s · renewed 4 times/s);
 });
 
 it('puts harm before advice and resolved findings last, and selects a finding’s client', async () => {

@@ -98,13 +98,13 @@ export default {
     unconfirmed: 'not confirmed',
   },
   watchEnd: {
-    client: 'Cancelled by the client at {at}',
+    client: 'Ended by the client at {at}',
     server: 'Cancelled by etcd at {at}',
     compaction: 'Ended by a compaction at {at}',
     lost: 'Lost at {at}',
   },
   lease: { ttl: 'TTL {n} s', renewals: 'renewed once, at {at} | renewed {n} times, last at {at}' },
-  leaseState: { renewed: 'kept alive', lapsed: 'lapsed', revoked: 'revoked' },
+  leaseState: { renewed: 'kept alive', lapsed: 'no longer renewed', revoked: 'revoked' },
   log: {
     label: 'Calls of the clients',
     toolbar: 'Call log',

@@ -95,13 +95,13 @@ export default {
     unconfirmed: '尚未确认',
   },
   watchEnd: {
-    client: '{at} 由客户端取消',
+    client: '{at} 由客户端结束',
     server: '{at} 由 etcd 取消',
     compaction: '{at} 因压缩而结束',
     lost: '{at} 中断',
   },
   lease: { ttl: 'TTL {n} 秒', renewals: '已续约 {n} 次，最近一次在 {at}' },
-  leaseState: { renewed: '保活中', lapsed: '已失效', revoked: '已撤销' },
+  leaseState: { renewed: '保活中', lapsed: '已停止续约', revoked: '已撤销' },
   log: {
     label: '客户端的调用',
     toolbar: '调用日志',

@@ -17,7 +17,7 @@ const looks: Readonly<Record<CallColumn, Omit<Column<string>, 'id' | 'title'>>> 
   client: { width: 110, grows: 3 },
   member: { width: 56 },
   method: { width: 100, names: true },
-  key: { width: 100, grows: 2, names: true },
+  key: { width: 100, grows: 4, names: true },
   duration: { width: 64, figures: true },
   result: { width: 80, grows: 2, names: true },
   revision: { width: 72, figures: true, extra: true },
