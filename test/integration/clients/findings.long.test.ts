@@ -8,6 +8,7 @@ import {
   readyProgram,
   readyPrograms,
   runProgram,
+  runUntilTestEnds,
 } from '../../support/findings/program';
 
 /** Three nodes, of which the first leads. */
@@ -34,7 +35,7 @@ describe('findings about real programs', () => {
     await viewed.open();
     const correct = await readyPrograms(
       viewed,
-      ...['library-watch', 'cancels-its-watch', 'closes-its-client', 'exits-with-its-watch'],
+      ...['library-watch', 'cancels-its-watch', 'cancels-its-stream', 'exits-with-its-watch'],
     );
     const naive = await readyProgram(viewed, 'watches-once');
     const member = await killFirstNode(viewed);
@@ -90,6 +91,49 @@ describe('findings about real programs', () => {
       keys: { kind: 'key', key: '/app/mode' },
     });
     expect(await accused(correct, 'polling', 'one-member')).toEqual([]);
+  });
+
+  it('etcdctl and etcd3 are not accused through a kill, a stop, a pause and a time without quorum', async () => {
+    const viewed = await ledByFirst();
+    await viewed.open();
+    const { engine, cluster } = viewed;
+    const endpoints = await viewed.endpoints();
+    const etcdctl = etcdctlAt(viewed.programs, endpoints);
+    const [, lease = ''] = (await etcdctl('lease', 'grant', '30')).split(' ');
+    for (const args of [
+      ['watch', '--prefix', '/app/'],
+      ['lease', 'keep-alive', lease],
+      ['lock', '--ttl=30', '/lock'],
+    ]) {
+      const { pid } = runUntilTestEnds(viewed.etcdctl, [`--endpoints=${endpoints.join(',')}`, ...args]);
+      await viewed.client((client) => client.process?.pid === pid && client.watches + client.leases > 0);
+    }
+    await readyProgram(viewed, 'library-watch');
+    const [first = '', second = '', third = ''] = (await viewed.local()).nodes.map(({ name }) => name);
+    const whole = async () => {
+      await viewed.whole();
+      await etcdctl('put', '/app/a', 'value');
+    };
+
+    await engine.local.killNode({ cluster, node: first });
+    await write(viewed, '/app/a');
+    await engine.local.startNode({ cluster, node: first });
+    await whole();
+    await engine.local.restartNode({ cluster, node: second });
+    await whole();
+    await engine.local.pauseNode({ cluster, node: third });
+    await engine.local.killNode({ cluster, node: first });
+    await engine.local.killNode({ cluster, node: second });
+    await engine.local.resumeNode({ cluster, node: third });
+    for (const node of [first, second]) await engine.local.startNode({ cluster, node });
+    await whole();
+
+    // A program that begins now and earns its finding shows that the others have had their time.
+    const naive = await readyProgram(viewed, 'watches-once');
+    await killFirstNode(viewed);
+    const { process } = await naive.earned('watch-lost');
+    const { findings } = await viewed.state();
+    expect(findings.filter(failsDrill).map((finding) => finding.process)).toEqual([process]);
   });
 
   it('a view that is opened after the failover still finds what was lost', async () => {

@@ -2,23 +2,27 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import type { ClientFinding } from '@shared/contract/client-findings';
+import { onTestFinished } from 'vitest';
 import type { ViewedCluster } from '../clients/viewed-cluster';
-import { kept } from '../for-test';
+import { cleanEnv } from '../etcd/clean-env';
 import { until } from '../until';
 
 type Kind = ClientFinding['evidence']['kind'];
 
+export function runUntilTestEnds(program: string, args: readonly string[]) {
+  const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'inherit'], env: cleanEnv() });
+  const exited = once(child, 'exit');
+  onTestFinished(async () => {
+    child.kill('SIGKILL');
+    await exited;
+  });
+  return child;
+}
+
 /** Runs one of `programs.mjs` until the test ends. It begins on the cluster's first node. */
 export async function runProgram(viewed: ViewedCluster, name: string) {
   const args = [join(import.meta.dirname, 'programs.mjs'), name, ...(await viewed.endpoints())];
-  const child = spawn(process.execPath, args, { stdio: ['pipe', 'pipe', 'inherit'] });
-  const exited = once(child, 'exit');
-  kept({
-    async dispose() {
-      child.kill('SIGKILL');
-      await exited;
-    },
-  });
+  const child = runUntilTestEnds(process.execPath, args);
   let output = '';
   child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
   const findings = async (...kinds: readonly Kind[]) =>
@@ -38,9 +42,8 @@ export async function runProgram(viewed: ViewedCluster, name: string) {
         deadlineMs: 60_000,
         everyMs: 200,
       }),
-    /** Its row in the Clients view. */
-    seen: (holds: (client: { readonly members: readonly string[] }) => boolean = () => true) =>
-      viewed.client((client) => client.process?.pid === child.pid && holds(client)),
+    /** Waits until the Clients view lists it. */
+    seen: () => viewed.client((client) => client.process?.pid === child.pid),
   };
 }
 

@@ -69,9 +69,11 @@ const programs = {
     await (await first.watch().prefix('/app/').create()).cancel();
     say('ready');
   },
-  'closes-its-client': async () => {
-    await first.watch().prefix('/app/').create();
-    first.close();
+  'cancels-its-stream': async () => {
+    const stream = await first.watchClient.watch();
+    stream.write({ create_request: range });
+    await once(stream, 'data');
+    stream.on('error', () => undefined).cancel();
     say('ready');
   },
   'exits-with-its-watch': () => watch(first).then(() => process.exit(0)),
