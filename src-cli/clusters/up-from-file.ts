@@ -42,11 +42,17 @@ export async function upFromFile(
 
   const { path, summary, built } = await engine.clusterFiles.read({ path: given }, { signal });
   const known = name === undefined ? built[0] : named(built, name);
+  if (summary && known && known.state !== 'half-built' && !reset) {
+    if (known.state === 'changed') output.note(words.changed(path, known.name));
+    return { ...known, path };
+  }
+
+  // For a file with problems or a half-built cluster, `open` fails and says why.
   const builds = summary !== null && (!known || reset);
   const etcdPath = builds
     ? await obtainEtcd(engine, options.etcd ?? summary.etcd ?? undefined, invocation)
     : undefined;
-  if (builds) output.progress(words.building(path));
+  output.progress(words.building(path));
   const env = Object.fromEntries(
     summary?.variables.map((variable) => [variable, process.env[variable]]) ?? [],
   );
@@ -55,8 +61,7 @@ export async function upFromFile(
     { path, env, name, nodes, security, etcdPath, replaces },
     { signal },
   );
-  if (opened.state === 'changed') output.note(words.changed(path, opened.name));
-  else if (builds) output.note((known ? words.rebuilt : words.built)(opened.name, path));
+  output.note((known ? words.rebuilt : words.built)(opened.name, path));
   return { ...opened, path };
 }
 

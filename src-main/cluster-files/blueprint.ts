@@ -147,7 +147,7 @@ function tuningOf(
 }
 
 function keysOf({ keys = [] }: WrittenFile, report: Report): Blueprint['keys'] {
-  const parts = keys instanceof Map ? [{ values: keys }] : keys;
+  const parts = keys instanceof Map ? [{ values: keys }] : [keys].flat();
   return parts.map((part, index) => {
     const at = ['keys', index];
     if (typeof part === 'string') return { file: part, prefix: '', format: undefined, options: {}, at };

@@ -45,7 +45,7 @@ export function parseClusterFile(yaml: string): Parsed {
 
   const [error] = document.errors;
   if (deepAt !== null) note('too-deep', [deepAt]);
-  else if (error) note('syntax', error.pos, error.message);
+  else if (error) note(error.code === 'MULTIPLE_DOCS' ? 'documents' : 'syntax', error.pos, error.message);
   else checkNodes(document, yaml, note);
   if (problems.length > 0) return refused;
 

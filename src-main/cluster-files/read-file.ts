@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { createReadStream, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { YamlProblem } from '@shared/contract/base/yaml-problem';
@@ -50,7 +50,7 @@ export async function readClusterFile(
   const place = ref ? clusterFilePath(ref.path) : '';
   const path = ref?.uploadedAs ?? place;
   const { written, problems, report } = ref ? await parse(place, path) : NO_FILE;
-  if (!written) return { path, file: null, problems: [...problems] };
+  if (!written) return { path, file: null, problems: byLine(problems) };
 
   const blueprint = blueprintOf(written, path, checkTuning, report);
   for (const { name, password } of blueprint.users)
@@ -63,13 +63,28 @@ export async function readClusterFile(
     else seeds.push(...(await seedOf(part, dirname(place), sources, report)));
   }
   const file = problems.length > 0 ? null : { blueprint, seeds, digest: await digestOf(written, seeds) };
-  return { path, file, problems: problems.toSorted((a, b) => a.line - b.line) };
+  return { path, file, problems: byLine(problems) };
+}
+
+function byLine(problems: readonly YamlProblem[]): YamlProblem[] {
+  return problems.toSorted((a, b) => a.line - b.line);
 }
 
 /** Loads the YAML parser at the first call. */
 async function parse(path: string, name: string): Promise<Parsed> {
-  const bytes = await withFileFailures(name, 'read', () => readBytes(path, MAX_CLUSTER_FILE_MIB * 2 ** 20));
+  const maxBytes = MAX_CLUSTER_FILE_MIB * 2 ** 20;
+  const stats = await withFileFailures(name, 'read', () =>
+    Promise.resolve(statSync(path, { throwIfNoEntry: false })),
+  );
+  if (!stats?.isFile()) return refusal('absent');
+  if (stats.size > maxBytes) return refusal('too-large', String(MAX_CLUSTER_FILE_MIB));
+  const bytes = await withFileFailures(name, 'read', () => readBytes(path, maxBytes));
   return (await import('./parse')).parseClusterFile(textOfFile(bytes, name));
+}
+
+/** For a problem of the whole file. */
+function refusal(kind: YamlProblem['kind'], detail = ''): Parsed {
+  return { ...NO_FILE, written: null, problems: [{ kind, field: '', detail, from: 0, to: 0, line: 1 }] };
 }
 
 async function seedOf(

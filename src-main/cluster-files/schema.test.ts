@@ -10,6 +10,36 @@ import { clusterFileSchema } from './schema';
 
 const FILE = 'quorate.schema.json';
 
+/** What an editor shows, by the name of a field. */
+const DESCRIPTIONS: Readonly<Record<string, string>> = {
+  heartbeatMs: 'The time between heartbeats, in milliseconds. Default: 100.',
+  electionMs: 'The election timeout, at least five heartbeats. Default: 1000.',
+  quotaBytes: 'The size limit of the database. Default: 2 GiB.',
+  snapshotCount: 'Transactions between Raft snapshots.',
+  autoCompaction: 'Compacts by age or by revisions.',
+  extraFlags: 'Other flags of etcd, each as --name=value.',
+  prefix:
+    'In a permission: all keys that begin with this. Beside a file: what is put before each of its keys.',
+  format: 'Default: recognised from the name and the content.',
+  password: 'The password, or { env: NAME } to take it from an environment variable.',
+  roles: 'At the top: the permissions of each role. In a user: the names of its roles.',
+  key: 'One key.',
+  from: 'The first key of a range.',
+  to: 'The first key after the range. Default: the range has no end.',
+  $schema: 'The JSON Schema, for editors.',
+  name: 'The name of the cluster. Default: the name of the folder.',
+  nodes: 'How many nodes. Default: 3.',
+  etcd: 'The version of etcd, such as 3.6 or 3.6.5. Default: the one that Quorate prefers.',
+  security: 'What protects the client ports. Default: none.',
+  auth: 'Whether authentication is on. Default: on if there are users.',
+  tuning: 'Settings of etcd.',
+  keys: 'A map of key to value, a file to import, or a list of both.',
+  users: 'The users, by name.',
+  file: 'A file to import, relative to this one.',
+  values: 'A map of key to value.',
+  escaped: 'A map of key to value, in which \\xNN is a byte.',
+};
+
 function jsonSchemaText(): string {
   const config: ConversionConfig = {
     typeMode: 'output',
@@ -41,6 +71,13 @@ function jsonSchemaText(): string {
   };
   // An editor reads `007` as a number and an empty field as null, where Quorate reads text.
   return JSON.stringify(schema, function (this: JsonSchema, name, value: unknown) {
+    if (name === 'properties')
+      return Object.fromEntries(
+        Object.entries(value as Record<string, object>).map(([field, part]) => [
+          field,
+          { description: DESCRIPTIONS[field], ...part },
+        ]),
+      );
     if (name !== 'type' || this.enum) return value;
     if (value === 'string') return ['string', 'number', 'boolean', 'null'];
     return value === 'object' || value === 'array' ? [value, 'null'] : value;

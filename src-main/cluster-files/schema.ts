@@ -48,24 +48,18 @@ function oneOf<const S extends readonly Schema[]>(forms: S, choose: (input: unkn
   return v.lazy((input) => (input === undefined ? v.union(forms) : choose(input)));
 }
 
-const about = <S extends Schema>(description: string, schema: S) =>
-  v.optional(v.pipe(schema, v.description(description)));
-
 const text = v.string();
 const filled = v.pipe(text, v.minLength(1));
 
 const { heartbeatMs, electionMs, quotaBytes, snapshotCount, autoCompaction, extraFlags } =
   clusterTuning.entries;
 const tuning = fields({
-  heartbeatMs: about('The time between heartbeats, in milliseconds. Default: 100.', whole(heartbeatMs)),
-  electionMs: about('The election timeout, at least five heartbeats. Default: 1000.', whole(electionMs)),
-  quotaBytes: about('The size limit of the database. Default: 2 GiB.', whole(quotaBytes)),
-  snapshotCount: about('Transactions between Raft snapshots.', whole(snapshotCount.wrapped)),
-  autoCompaction: about('Compacts by age or by revisions.', fields(autoCompaction.wrapped.entries)),
-  extraFlags: about(
-    'Other flags of etcd, each as --name=value.',
-    v.pipe(list(extraFlags.item), v.maxLength(MAX_FLAGS)),
-  ),
+  heartbeatMs: v.optional(whole(heartbeatMs)),
+  electionMs: v.optional(whole(electionMs)),
+  quotaBytes: v.optional(whole(quotaBytes)),
+  snapshotCount: v.optional(whole(snapshotCount.wrapped)),
+  autoCompaction: v.optional(fields(autoCompaction.wrapped.entries)),
+  extraFlags: v.optional(v.pipe(list(extraFlags.item), v.maxLength(MAX_FLAGS))),
 });
 
 const values = named(text);
@@ -73,8 +67,8 @@ const ownKeys = fields({ values });
 const escapedKeys = fields({ escaped: values });
 const importedKeys = fields({
   file: filled,
-  prefix: about('Is put before each key of the file.', text),
-  format: about('Default: recognised from the name and the content.', v.picklist(importFormats)),
+  prefix: v.optional(text),
+  format: v.optional(v.picklist(importFormats)),
   ...formatOptions.entries,
   depth: v.optional(whole(formatOptions.entries.depth.wrapped)),
   split: v.optional(truth),
@@ -89,35 +83,34 @@ const keyList = v.array(
 
 const fromEnv = fields({ env: filled });
 const user = fields({
-  password: about(
-    'The password, or { env: NAME } to take it from an environment variable.',
-    oneOf([filled, fromEnv], (input) => (isFields(input) ? fromEnv : filled)),
-  ),
-  roles: about('The roles of the user.', list(filled)),
+  password: v.optional(oneOf([filled, fromEnv], (input) => (isFields(input) ? fromEnv : filled))),
+  roles: v.optional(list(filled)),
 });
 
 const permission = fields({
   access: v.picklist(permissionKinds),
-  key: about('One key.', filled),
-  prefix: about('All keys that begin with this. An empty prefix means all keys.', text),
-  from: about('The first key of a range.', filled),
-  to: about('The first key after the range. Default: the range has no end.', filled),
+  key: v.optional(filled),
+  prefix: v.optional(text),
+  from: v.optional(filled),
+  to: v.optional(filled),
 });
 export type WrittenPermission = v.InferOutput<typeof permission>;
 
 export const clusterFileSchema = fields({
-  $schema: about('The JSON Schema, for editors.', text),
-  name: about('The name of the cluster. Default: the name of the folder.', clusterName),
-  nodes: about('How many nodes. Default: 3.', whole(createCluster.entries.size)),
-  etcd: about('The version of etcd, such as 3.6 or 3.6.5. Default: the one that Quorate prefers.', text),
-  security: about('What protects the client ports. Default: none.', clusterSecurity),
-  auth: about('Whether authentication is on. Default: on if there are users.', truth),
-  tuning: about('Settings of etcd.', tuning),
-  keys: about(
-    'A map of key to value, or a list of files to import and of such maps.',
-    oneOf([values, keyList], (input) => (Array.isArray(input) ? keyList : values)),
+  $schema: v.optional(text),
+  name: v.optional(clusterName),
+  nodes: v.optional(whole(createCluster.entries.size)),
+  etcd: v.optional(text),
+  security: v.optional(clusterSecurity),
+  auth: v.optional(truth),
+  tuning: v.optional(tuning),
+  keys: v.optional(
+    oneOf([values, keyList, filled], (input) => {
+      if (Array.isArray(input)) return keyList;
+      return input && typeof input === 'string' ? filled : values;
+    }),
   ),
-  users: about('The users, by name.', named(user)),
-  roles: about('The permissions of each role.', named(list(permission))),
+  users: v.optional(named(user)),
+  roles: v.optional(named(list(permission))),
 });
 export type WrittenFile = v.InferOutput<typeof clusterFileSchema>;

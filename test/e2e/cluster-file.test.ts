@@ -82,18 +82,21 @@ it(
     home.closeAtEnd(app);
     const { page } = app;
     const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
-    const build = async (folder: string) => {
+    const build = async (folder: string, buttons = ['Build cluster']) => {
       await page.keyboard.press('Control+k');
       await page.getByRole('dialog').getByRole('combobox').fill('Open a cluster file');
       await page.keyboard.press('Enter');
       await page.getByRole('textbox', { name: 'Cluster file' }).fill(join(folder, 'quorate.yaml'));
-      await press('Build cluster');
-      await page.getByRole('dialog').waitFor({ state: 'detached' });
+      for (const name of buttons) await press(name);
+      await page
+        .getByRole('textbox', { name: 'Cluster file', includeHidden: true })
+        .waitFor({ state: 'detached' });
       const [endpoint = ''] = await new ClusterView(page).endpoints();
       return etcdctlAt(firstEtcd().folder, [endpoint]);
     };
     const keys = Array.from({ length: 1500 }, (_, n) => `  /k/${n}: ${n}`);
     await writeFile(join(home.folder, 'quorate.yaml'), `nodes: 1\nkeys:\n${keys.join('\n')}`);
+    await page.getByRole('button', { name: 'Open a cluster file…' }).waitFor();
     const first = await build(home.folder);
     const before = await first('get', '', '--prefix');
     const [, lease = ''] = (await first('lease', 'grant', '600')).split(' ');
@@ -110,5 +113,9 @@ it(
     await page.keyboard.press('Escape');
     const second = await build(copy);
     expect(await second('get', '', '--prefix')).toBe(before);
+
+    await second('put', '/k/new', 'lost by a rebuild');
+    const rebuilt = await build(copy, ['Rebuild…', 'Delete and rebuild']);
+    expect(await rebuilt('get', '', '--prefix')).toBe(before);
   },
 );

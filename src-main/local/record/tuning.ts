@@ -105,6 +105,6 @@ export function refuseOwnFlags({ extraFlags }: ClusterTuning): void {
  * The name of a flag as etcd reads it; null when it is not a flag. Go flags begin with one or two dashes. Nothing may
  * follow but the value, because etcd stops parsing there.
  */
-export function flagName(flag: string): string | null {
+function flagName(flag: string): string | null {
   return /^--?([a-z0-9][a-z0-9-]*)(=.*)?$/s.exec(flag)?.[1] ?? null;
 }

@@ -29,7 +29,10 @@ const ofDrills = [
 ] as const;
 const ofClusterFiles = [
   'not-a-cluster',
+  'absent',
+  'too-large',
   'too-deep',
+  'documents',
   'tag',
   'alias',
   'version',
