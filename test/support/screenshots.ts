@@ -21,6 +21,7 @@ import { backupScreens } from './backup-screens';
 import { checkpointScreens } from './checkpoint-screens';
 import { snippetScreens } from './snippet-screens';
 import { clientScreens } from './client-screens';
+import { clusterFileScreens } from './cluster-file-screens';
 import { healthScreens } from './health-screens';
 import { metricsScreens } from './metrics-screens';
 import { snapshotScreens } from './snapshot-screens';
@@ -87,6 +88,7 @@ export const EVERY_WALK: Readonly<Record<string, readonly Screen[]>> = {
   ],
   upkeep,
   'an upgrade': upgradeScreens,
+  'a cluster file': clusterFileScreens,
   'history, access and routes': remoteScreens,
 };
 
