@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import spawn from 'cross-spawn';
 import { errorText, systemErrorCode } from '../../src-main/base/failure';
+import { unmarkedDescendants } from '../../src-main/base/programs/marked-processes';
 import type { ThrowawayHost } from '../../src-main/control/throwaway-host';
 import type { Output } from '../frame/output';
 import { texts } from '../texts/index';
@@ -15,7 +16,7 @@ export interface RunningCommand {
 }
 
 interface Around {
-  readonly host: Pick<ThrowawayHost, 'setCommand'>;
+  readonly host: Pick<ThrowawayHost, 'folder' | 'setProcesses'>;
   readonly output: Output;
 }
 
@@ -40,15 +41,21 @@ export function startCommand(
   } catch (error) {
     return { ended: Promise.resolve(notStarted(error)), stop: () => undefined };
   }
-  host.setCommand(child.pid ?? null);
+  const own = child.pid === undefined ? [] : [child.pid];
+  let unmarked: readonly number[] = [];
+  host.setProcesses(own);
   const ended = new Promise<number>((resolve) => {
     child.on('error', (error) => resolve(notStarted(error)));
     child.once('exit', (code, signal) =>
       resolve(signal ? SIGNALLED + constants.signals[signal] : (code ?? 0)),
     );
-  }).finally(() => host.setCommand(null));
+  }).finally(() => host.setProcesses(unmarked));
   const end = (signal: NodeJS.Signals) => {
-    if (child.kill(signal)) setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref();
+    if (child.exitCode !== null || child.signalCode !== null) return;
+    // The signal may end the command without its children, and those with an environment of their own would be lost.
+    unmarked = unmarkedDescendants(host.folder, own);
+    child.kill(signal);
+    setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref();
   };
   process.on('SIGHUP', end).on('SIGTERM', end);
   // A terminal sends Ctrl+C to the command, too. Many programs take a second one as an order to skip their clean-up.

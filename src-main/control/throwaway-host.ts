@@ -24,7 +24,7 @@ export class ThrowawayHost implements Disposable {
   readonly #ready: Promise<boolean>;
   readonly #ended: Promise<unknown>;
   #said = '';
-  #command: number | null = null;
+  #known: readonly number[] = [];
   #disposal: Promise<void> | undefined;
 
   /** Starts the host, which loads while this process goes on. `build` is the `out` folder. */
@@ -68,10 +68,10 @@ export class ThrowawayHost implements Disposable {
     return clientOn(found.socket, texts.control.throwawayEnded);
   }
 
-  /** Names the process of the command while it runs, in case it drops its mark: see `killMarked`. */
-  setCommand(pid: number | null): void {
-    this.#command = pid;
-    this.#process.stdin?.write(`${pid ?? ''}\n`);
+  /** Names the command's processes that may lack the mark: see `killMarked`. Replaces the earlier list. */
+  setProcesses(pids: readonly number[]): void {
+    this.#known = pids;
+    this.#process.stdin?.write(`${pids.join(' ')}\n`);
   }
 
   /** Resolves when nothing is left. */
@@ -84,6 +84,6 @@ export class ThrowawayHost implements Disposable {
     this.#process.stdin?.end();
     await this.#ended;
     // The host itself was killed.
-    if (this.#process.exitCode !== 0) await removeThrowaway(this.folder, this.#command);
+    if (this.#process.exitCode !== 0) await removeThrowaway(this.folder, this.#known);
   }
 }

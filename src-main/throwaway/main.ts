@@ -16,7 +16,8 @@ import { claimPorts } from './ports';
 
 const [folder = '', usersFolder = ''] = process.argv.slice(2);
 const store = new DisposableStore();
-let command: number | null = null;
+/** The command's processes, as the owner's latest line lists them. */
+let known: readonly number[] = [];
 let ending: Promise<never> | undefined;
 
 async function serve(): Promise<void> {
@@ -37,7 +38,7 @@ async function serve(): Promise<void> {
 async function remove(): Promise<never> {
   // Only the engine knows the nodes there.
   if (process.platform === 'win32') await store.dispose().catch(() => undefined);
-  await removeThrowaway(folder, command);
+  await removeThrowaway(folder, known);
   process.exit(0);
 }
 
@@ -48,7 +49,7 @@ function end(): void {
 for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.on(signal, end);
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
 createInterface(process.stdin)
-  .on('line', (pid) => (command = Number(pid) || null))
+  .on('line', (line) => (known = line.match(/\d+/g)?.map(Number) ?? []))
   .once('close', end);
 serve().catch((error: unknown) => {
   process.stderr.write(`${startupErrorText(error)}\n`);

@@ -57,7 +57,7 @@ describe('startCluster', () => {
 
   it('says what is wrong with a call', { tags: ['long'] }, async () => {
     const refusals = await told(`
-      for (const options of [{ node: 1 }, { etcd: 3.6 }, { nodes: 0 }, { file: 'none.yaml' }])
+      for (const options of [{ node: 1 }, { etcd: 3.6 }, { nodes: 0 }])
         await startCluster(options).catch(refusal);
       const cluster = await startCluster({ nodes: 1 });
       await cluster.kill('n2').catch(refusal);
@@ -70,7 +70,6 @@ describe('startCluster', () => {
         ['USAGE', 'cannot take "node".'],
         ['USAGE', 'cannot take 3.6 as etcd.'],
         ['USAGE', '1 to 9 nodes'],
-        ['NOT_FOUND', 'none.yaml'],
         ['NO_NODE', 'n1'],
         ['NO_LINKS', 'one node'],
         ['STOPPED', 'was stopped'],

@@ -1,8 +1,8 @@
-import { cp, mkdir, readdir } from 'node:fs/promises';
+import { cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -22,22 +22,30 @@ async function expectJourney(command: string): Promise<void> {
   expect(await journey(home.env(), command)).toContain('the key survived');
 }
 
+/** The project has no types of Node, so the library's must stand alone. */
+const TYPED_TEST = `
+import { type Cluster, startCluster } from 'quorate';
+
+void (async () => {
+  await using cluster: Cluster = await startCluster({ nodes: 3 });
+  const killed: string = await cluster.killLeader();
+  console.log([cluster.endpoints.length, killed !== (await cluster.leader())].join(' '));
+})();
+
+// @ts-expect-error
+void (() => startCluster({ security: 'ssl' }));
+`;
+
 describe('the tarball of npm pack', () => {
   const prefix = join(folder, 'from-tarball');
   const command = join(prefix, 'bin', 'quorate');
 
+  let tarball: string;
+
   beforeAll(async () => {
-    const name = await npm('.', 'pack', '--silent', '--pack-destination', folder);
+    tarball = join(folder, (await npm('.', 'pack', '--silent', '--pack-destination', folder)).trim());
     // No script may run, so nothing can be built.
-    await npm(
-      folder,
-      'install',
-      '--global',
-      '--prefix',
-      prefix,
-      '--ignore-scripts',
-      join(folder, name.trim()),
-    );
+    await npm(folder, 'install', '--global', '--prefix', prefix, '--ignore-scripts', tarball);
   });
 
   it('installs only the terminal’s module, and no Electron', async () => {
@@ -45,6 +53,27 @@ describe('the tarball of npm pack', () => {
   });
 
   it('makes the journey', () => expectJourney(command));
+
+  describe('in a project', () => {
+    const project = join(folder, 'tested-project');
+
+    beforeAll(async () => {
+      await npm(project, 'init', '--yes');
+      await npm(project, 'install', '--save-dev', '--ignore-scripts', tarball);
+    });
+
+    it.each(['mts', 'cts'])('gives a typed test in a .%s file its cluster', async (extension) => {
+      const home = await forTest(TestHome.make());
+      await writeFile(join(project, `failover.${extension}`), TYPED_TEST);
+      const flags = ['--strict', '--module', 'node16', '--target', 'es2022', `failover.${extension}`];
+      await output(process.execPath, [resolve('node_modules/typescript/bin/tsc'), ...flags], {
+        cwd: project,
+      });
+      const script = `failover.${extension.replace('t', 'j')}`;
+      expect(await output(process.execPath, [script], { cwd: project, env: home.env() })).toBe('3 true\n');
+      expect((await readdir(home.folder)).filter((name) => name.startsWith('quorate-run-'))).toEqual([]);
+    });
+  });
 
   it('serves to a browser, since it has no window to open', async () => {
     const home = await forTest(TestHome.make());

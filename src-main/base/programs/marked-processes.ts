@@ -17,17 +17,16 @@ const GIVE_UP_MS = 5000;
 const LOOK_MS = 5;
 
 /**
- * Kills the processes with the mark of `folder`, the process `command`, and their descendants, and waits until they are gone. Spares
- * this process, and blocks it meanwhile. Windows shows no environment of another process, so there it reaches only the tree of `command`.
+ * Kills the processes with the mark of `folder`, the `known` ones, and their descendants, and waits until they are gone. Spares
+ * this process, and blocks it meanwhile. Windows shows no environment of another process, so there it reaches only the trees of the known.
  */
-export async function killMarked(folder: string, command: number | null): Promise<void> {
+export async function killMarked(folder: string, known: readonly number[]): Promise<void> {
   if (process.platform === 'win32') {
-    if (command !== null) spawnSync('taskkill', ['/T', '/F', '/PID', String(command)], { windowsHide: true });
+    for (const pid of known) spawnSync('taskkill', ['/T', '/F', '/PID', String(pid)], { windowsHide: true });
     return;
   }
-  const list = process.platform === 'linux' ? listInProc : listByPs;
   const deadline = performance.now() + GIVE_UP_MS;
-  let left = command === null ? [] : [command];
+  let left = known;
   // A process can start another one between the look and the kill.
   while (performance.now() < deadline) {
     const found = toKill(list(folder), left, process.pid).filter(({ pid }) => kill(pid));
@@ -37,6 +36,13 @@ export async function killMarked(folder: string, command: number | null): Promis
     if (found.every(({ isZombie }) => isZombie)) await setImmediate();
     else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOOK_MS);
   }
+}
+
+/** The PIDs that `killMarked` would find now, but not once their parents have ended. */
+export function unmarkedDescendants(folder: string, known: readonly number[]): number[] {
+  if (process.platform === 'win32') return [];
+  const found = toKill(list(folder), known, process.pid);
+  return found.filter(({ pid, mark }) => mark === 'none' && !known.includes(pid)).map(({ pid }) => pid);
 }
 
 /** The marked and the `known` processes, with their descendants. A zombie counts only if `self` has yet to reap it. */
@@ -67,6 +73,10 @@ function markIn(environment: string, separator: string, folder: string): MarkedP
   const name = `${separator}${RUN_VARIABLE}=`;
   if (environment.includes(`${name}${folder}${separator}`)) return 'own';
   return environment.includes(name) ? 'other' : 'none';
+}
+
+function list(folder: string): MarkedProcess[] {
+  return process.platform === 'linux' ? listInProc(folder) : listByPs(folder);
 }
 
 function listInProc(folder: string): MarkedProcess[] {
