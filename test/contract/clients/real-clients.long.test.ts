@@ -117,7 +117,8 @@ it("agrees with etcd's counters while etcd3 of npm, etcd3 of Python and etcdctl 
   const flag = `--endpoints=${endpoints.join()}`;
   const [, lease = ''] = (await etcdctlAt(viewed.programs, endpoints)('lease', 'grant', '20')).split(' ');
   const start = (...command: string[]) => kept(startCommand(command));
-  start('etcdctl', flag, 'watch', '--prefix', '/etcdctl/');
+  // It exits when its member has no leader for some seconds.
+  start('bash', '-c', 'while :; do etcdctl "$@" watch --prefix /etcdctl/; done', 'loop', flag);
   start('etcdctl', flag, 'lease', 'keep-alive', lease);
   const writers = new Writers(viewed, [
     start(process.execPath, worker('worker.cjs'), ...endpoints),
@@ -135,11 +136,20 @@ it("agrees with etcd's counters while etcd3 of npm, etcd3 of Python and etcdctl 
       { everyMs: 250 },
     );
   const watchesAndLeasesAgree = async () => {
-    const sum = async (of: 'watches' | 'leases') =>
-      (await viewed.state()).clients.reduce((all, client) => all + client[of], 0);
-    await expect
-      .poll(async () => [await sum('watches'), await watchersByEtcd(nodes), await sum('leases')])
-      .toEqual([3, 3, 3]);
+    const held = async () => {
+      const { clients } = await viewed.state();
+      const holders = (of: 'watches' | 'leases') =>
+        clients
+          .flatMap((client) => Array<string>(client[of]).fill(client.process?.name.replace(/.* /, '') ?? ''))
+          .sort();
+      return {
+        watches: holders('watches'),
+        leases: holders('leases'),
+        watchers: await watchersByEtcd(nodes),
+      };
+    };
+    const oneEach = ['etcdctl', 'worker.cjs', 'worker.py'];
+    await expect.poll(held).toEqual({ watches: oneEach, leases: oneEach, watchers: 3 });
   };
 
   await writers.succeed();
