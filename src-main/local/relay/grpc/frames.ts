@@ -11,7 +11,7 @@ const STREAM_BITS = 0x7fff_ffff;
 const MAX_KEPT_BYTES = 2 ** 20;
 
 /** What one side of a connection says. Bytes are valid only during the call. */
-export interface FrameListener {
+interface FrameListener {
   headers(stream: number, headers: Headers, isLast: boolean): void;
   /** A piece of a stream's data, without padding. */
   data(stream: number, bytes: Buffer, start: number, end: number): void;

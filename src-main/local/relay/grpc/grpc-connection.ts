@@ -32,7 +32,7 @@ export interface CallListener {
 }
 
 /** Called for each call that begins. Returns null for one that is not to be followed. */
-export type BeginCall = (headers: Headers) => CallListener | null;
+type BeginCall = (headers: Headers) => CallListener | null;
 
 interface Stream {
   readonly listener: CallListener;
@@ -104,6 +104,8 @@ export class GrpcConnection {
     // Neither side sends a status when a deadline passes: each only resets the stream.
     const isOverdue = (isByClient || status === CANCELLED) && performance.now() >= stream.deadline;
     const text = message && !isOverdue ? unescape(message).slice(0, MAX_MESSAGE_LENGTH) : null;
-    stream.listener.end({ status: isOverdue ? DEADLINE_EXCEEDED : status, message: text }, isByClient);
+    // A client that has announced its end has given up its streams.
+    const isGivenUp = isByClient || this.leaving === 'client';
+    stream.listener.end({ status: isOverdue ? DEADLINE_EXCEEDED : status, message: text }, isGivenUp);
   }
 }

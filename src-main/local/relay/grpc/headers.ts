@@ -12,7 +12,7 @@ const MAX_TABLE_BYTES = 2 ** 20;
 
 /**
  * Decodes the header blocks of one direction of a connection (HPACK, RFC 7541). It must see every block, because each can
- * change the table. The library's own decompressor is a stream, which takes several times as long.
+ * change the table. The library's own decompressor is a stream, which takes twice as long.
  */
 export class HeaderReader {
   readonly #decoder = hpack.decoder.create();

@@ -3,6 +3,7 @@ import { connect as connectHttp2, constants, createServer as createHttp2Server }
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { scaled } from '../../../../test/support/matrix';
 import * as kv from '../../../etcd/gen/kv_pb';
 import { fuzz } from '../../../etcd/random-bytes.fixture';
 import {
@@ -88,7 +89,7 @@ describe('calls', () => {
 
   it('in damaged bytes never throw, and leave the bytes as they are', async () => {
     const sample = Uint8Array.from(Buffer.concat([requests.subarray(PREFACE.length, 300), answers]));
-    const share = await fuzz(4000, sample, (bytes) => {
+    const share = await fuzz(scaled(1000, 30_000), sample, (bytes) => {
       const { tap, news } = followed();
       const copy = Buffer.from(bytes);
       tap.sent(copy);

@@ -13,7 +13,7 @@ const TLS_HANDSHAKE = '\x16';
 const GRPC_PATH = /^\/[\w.]+\/([A-Z]\w{0,63})$/;
 const MAX_USER_AGENT_LENGTH = 200;
 
-export type EndedBy = NonNullable<SeenConnection['end']>['by'];
+type EndedBy = NonNullable<SeenConnection['end']>['by'];
 
 /** Reads the bytes of one client connection after they were passed on, and notes what it sees. Never throws. */
 export class Tap {
@@ -21,7 +21,7 @@ export class Tap {
   readonly #seen: Connection;
   readonly #calls: Record<string, number> = {};
   readonly #needsName: () => void;
-  /** null once the connection is known to be something else, or has ended. */
+  /** null once the connection has ended. */
   #grpc: GrpcConnection | null = new GrpcConnection((headers) => this.#begin(headers));
   /** The client's first bytes; null once they have told its protocol. */
   #first: string | null = '';

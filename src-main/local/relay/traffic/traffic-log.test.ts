@@ -2,7 +2,17 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as lease from '../../../etcd/gen/lease_pb';
 import * as watch from '../../../etcd/gen/watch_pb';
-import { base64, begin, data, followed, message, reset, tapOn, trailers } from './conversation.fixture';
+import {
+  base64,
+  begin,
+  data,
+  followed,
+  goAway,
+  message,
+  reset,
+  tapOn,
+  trailers,
+} from './conversation.fixture';
 import { TrafficLog } from './traffic-log';
 
 const create = (key: string, more: MessageInitShape<typeof watch.WatchCreateRequestSchema> = {}) =>
@@ -50,6 +60,13 @@ describe('watches', () => {
     ]);
     expect(calls.map(({ status }) => status)).toEqual([0, 0, 9, 0, 0, 14]);
     expect(calls[2]?.message).toBe('denied');
+  });
+
+  it('of a client that has said goodbye are not lost with their node', () => {
+    const { tap, news } = followed();
+    tap.sent(all(begin(1, 'Watch'), create('a'), goAway(0)));
+    tap.end('node');
+    expect(news.take().watches).toMatchObject([{ end: { by: 'client' } }]);
   });
 
   it.each([
