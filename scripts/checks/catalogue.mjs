@@ -87,7 +87,7 @@ export const steps = [
   tests('unit', { projects: ['unit', 'unit-mocked', 'renderer'] }),
   tests('integration', {
     projects: ['integration', 'integration-mocked', 'contract'],
-    needs: ['etcd', 'curl', 'zsh', 'ssh', 'proxies', 'browser'],
+    needs: ['etcd', 'curl', 'openssl', 'zsh', 'ssh', 'proxies', 'browser'],
     workers: WAITING,
   }),
   tests('e2e-serve', {

@@ -6,7 +6,7 @@ import { installCommand, installPackages, mayInstallPackages } from '../steps/sy
 
 /**
  * What some tests need of the system: whether it is there, Debian's packages for it, and how else to get it.
- * @type {Record<'etcd' | 'curl' | 'zsh' | 'ssh' | 'proxies' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
+ * @type {Record<'etcd' | 'curl' | 'openssl' | 'zsh' | 'ssh' | 'proxies' | 'browser' | 'display', { there: () => boolean | Promise<boolean>, packages: string[], elsewhere: string }>}
  */
 const needs = {
   etcd: {
@@ -15,6 +15,7 @@ const needs = {
     elsewhere: 'put etcd and etcdctl on PATH (macOS: brew install etcd)',
   },
   curl: { there: () => has('curl'), packages: ['curl'], elsewhere: 'install curl' },
+  openssl: { there: () => has('openssl'), packages: ['openssl'], elsewhere: 'install OpenSSL' },
   zsh: { there: () => has('zsh'), packages: ['zsh'], elsewhere: 'install zsh' },
   ssh: {
     there: () => has('ssh') && isProgram('/usr/sbin/sshd'),
