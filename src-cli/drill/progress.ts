@@ -1,6 +1,9 @@
 import type { FailureValue } from '@shared/contract/base/failures';
 import type { DrillRun } from '@shared/contract/drills';
 import { type DrillDictionary, translatedDrill } from '@shared/drill-words';
+import type { EngineClient } from '../../src-main/control/client';
+import { until } from '../clusters/live';
+import { CommandError } from '../frame/exit';
 import type { Output, Problem } from '../frame/output';
 import { problemOf } from '../frame/problem';
 import { texts } from '../texts/index';
@@ -22,4 +25,19 @@ export function whyStopped(failure: FailureValue | null): Problem {
   const problem = problemOf(failure);
   const advice: Readonly<Record<string, string>> = say.advice;
   return { ...problem, message: say.stopped(problem.message), next: advice[failure.code] ?? problem.next };
+}
+
+/** The first state of the drill for which `isDone` holds. */
+export async function runOnce(
+  engine: EngineClient,
+  isDone: (run: DrillRun) => boolean,
+  signal = new AbortController().signal,
+): Promise<DrillRun> {
+  const { run } = await until<{ run: DrillRun | null }>(
+    (options) => engine.drills.watch({}, options),
+    (state) => state.run === null || isDone(state.run),
+    signal,
+  );
+  if (!run) throw new CommandError('CANCELLED', texts.drill.interrupted);
+  return run;
 }

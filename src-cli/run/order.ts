@@ -11,11 +11,11 @@ import { texts } from '../texts/index';
 
 /** What the user asks of a throwaway cluster. Each of the first three replaces what the file says. */
 export interface ClusterChoice {
-  readonly nodes?: number;
-  readonly etcd?: string;
-  readonly security?: ClusterSecurity;
+  readonly nodes?: number | undefined;
+  readonly etcd?: string | undefined;
+  readonly security?: ClusterSecurity | undefined;
   /** The current folder's quorate.yaml by default, if there is one; false for none. */
-  readonly file?: string | false;
+  readonly file?: string | false | undefined;
 }
 
 /** What to build. Downloads the etcd if need be. */

@@ -1,12 +1,11 @@
 import type { BuildOrder } from '@shared/contract/cluster-files';
 import { type DrillScript, drillSize } from '@shared/contract/drill-script';
-import { type DrillRun, isOver, type ReportFormat } from '@shared/contract/drills';
+import { isOver, type ReportFormat } from '@shared/contract/drills';
 import * as v from 'valibot';
 import { waitAtMost } from '../../src-main/base/live';
 import { language } from '../../src-main/base/texts';
 import type { EngineClient } from '../../src-main/control/client';
-import { until } from '../clusters/live';
-import { stepTeller, whyStopped } from '../drill/progress';
+import { runOnce, stepTeller, whyStopped } from '../drill/progress';
 import { refuseUnwritable, saveReports } from '../drill/report-files';
 import { scriptOf } from '../drill/script';
 import type { Invocation } from '../frame/action';
@@ -95,19 +94,4 @@ class ProgramDrill {
     else output.note(`\n${text}`);
     await saveReports(options, textOf);
   }
-}
-
-/** The first state of the drill for which `isDone` holds. */
-async function runOnce(
-  engine: EngineClient,
-  isDone: (run: DrillRun) => boolean,
-  signal = new AbortController().signal,
-): Promise<DrillRun> {
-  const { run } = await until<{ run: DrillRun | null }>(
-    (options) => engine.drills.watch({}, options),
-    (state) => state.run === null || isDone(state.run),
-    signal,
-  );
-  if (!run) throw new CommandError('CANCELLED', texts.drill.interrupted);
-  return run;
 }

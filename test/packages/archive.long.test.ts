@@ -21,6 +21,13 @@ it('a link to the command of the .tar.gz makes the journey without a display', a
   expect(await journey(withoutDisplay(home.env()), link)).toContain('the key survived');
 });
 
+it('the command of the .tar.gz runs a program with a throwaway cluster', async () => {
+  const home = await forTest(TestHome.make());
+  const script = 'etcdctl put a b; echo "[$ELECTRON_RUN_AS_NODE]"';
+  const options = { env: withoutDisplay(home.env()), cwd: home.folder };
+  expect(await output(join(app, 'quorate'), ['run', '--', 'sh', '-c', script], options)).toBe('OK\n[]\n');
+});
+
 it('a cluster outlives the mount of an AppImage, and only the copies that nothing runs are deleted', async () => {
   const home = await forTest(TestHome.make());
   const env = withoutDisplay(home.env());
