@@ -42,7 +42,7 @@ export const program = {
     success: '下一次成功',
     yes: '是',
     no: '否',
-    successAt: '{time} 之后，在 {member} 上',
+    successAt: '{time}后，在 {member} 上',
     none: '无',
     kind: { ...notes.did, split: notes.done.split, fill: notes.done.fill },
   },

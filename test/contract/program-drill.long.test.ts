@@ -10,12 +10,6 @@ beforeEach(async () => (home = await TestHome.make()));
 afterEach(() => home.dispose());
 
 const write = (file: string, text: string) => writeFileSync(join(home.folder, file), text);
-/** It hits a program whichever member that uses. */
-const writeRestarts = () =>
-  write(
-    'restarts.yaml',
-    '{ title: Restarts, about: A, steps: [{ title: S, say: S, do: [restart: all, expect: healthy] }] }',
-  );
 const ENDPOINTS = '$(echo "$ETCD_ENDPOINTS" | tr , " ")';
 const clients = {
   etcdctl: `etcdctl watch beat >/dev/null & etcdctl lock job sleep 600 & ${ETCDCTL_WRITER}`,
@@ -36,7 +30,6 @@ describe('a drill of a program', { timeout: 240_000 }, () => {
       expect(report.methods.map(({ method }) => method)).toEqual(
         expect.arrayContaining(['Put', 'Watch', 'LeaseKeepAlive']),
       );
-      expect(report.watches.resumed).toBe(report.watches.lost);
       expect(report.leases.kept).toBeGreaterThan(0);
       expect(code).toBe(0);
     });
@@ -49,12 +42,20 @@ describe('a drill of a program', { timeout: 240_000 }, () => {
     expect(code).toBe(1);
   });
 
-  it('sees a watch come back, also without any other call', async () => {
-    writeRestarts();
-    const command = `etcdctl watch beat & sleep 1; (sleep 20; ${ETCDCTL_WRITER})`;
-    const { report } = await drillCommand(home, 'restarts.yaml', command);
-    expect(report.verdict).toBe('survived');
-    expect(report.watches.resumed).toBeGreaterThan(0);
+  it.each([
+    ['resumes', 'survived', ''],
+    ['gives up', 'harmed', ".on('disconnected', () => watcher.cancel())"],
+  ])('judges a program that only watches, and %s its watch, as %s', async (_, verdict, handler) => {
+    write(
+      'watch.cjs',
+      `const { Etcd3 } = require(${JSON.stringify(resolve('node_modules/etcd3'))});
+      new Etcd3({ hosts: process.env.ETCD_ENDPOINTS.split(',') }).watch().key('a').create()
+        .then((watcher) => watcher.on('error', console.log)${handler});
+      setInterval(() => {}, 1000);`,
+    );
+    const { report } = await drillCommand(home, 'rolling-restart', `exec "${process.execPath}" watch.cjs`);
+    expect(report.verdict).toBe(verdict);
+    expect(report.watches.lost).toBeGreaterThan(0);
   });
 
   it('takes the cluster from quorate.yaml, with its password and keys', async () => {

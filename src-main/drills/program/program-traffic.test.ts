@@ -164,6 +164,11 @@ describe('the verdict', () => {
       'an event that may be older',
       { traffic: after(faults, { at: 10_100, watches: [watch] }) },
     ],
+    [
+      'survived',
+      'a watch that came back before a later fault',
+      { traffic: after([...faults, kill('n2', 13_000)], { calls: [call(11_000, { method: 'Watch' })] }) },
+    ],
     ['no-evidence', 'no call after the fault', { traffic: after(faults, { calls: [call(1000)] }) }],
     [
       'no-evidence',

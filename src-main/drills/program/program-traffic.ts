@@ -34,6 +34,7 @@ export class ProgramTraffic {
   #wasSteady = false;
   #succeededAfter = 0;
   #deliveredAfter = 0;
+  #watchedAt = 0;
   #skipped = 0;
   #at = 0;
 
@@ -69,11 +70,12 @@ export class ProgramTraffic {
 
   /**
    * Whether it is known to work again. A program that called steadily must have a success after the steps. For any other,
-   * a success or a watch's event after the last fault will do.
+   * a success or a watch's event after the last fault will do, or a watch that it opened since the first fault.
    */
   worksAfter(stepsEndedAt: number): boolean {
     if (this.isWaiting) return false;
     if (this.#wasSteady) return this.#succeededAfter >= stepsEndedAt;
+    if (this.#watchedAt >= (this.#faults[0]?.from ?? Infinity)) return true;
     return Math.max(this.#succeededAfter, this.#deliveredAfter) >= (this.#faults.at(-1)?.to ?? stepsEndedAt);
   }
 
@@ -122,6 +124,7 @@ export class ProgramTraffic {
     }
     this.#outages.succeeded(from, to);
     this.#succeededAfter = Math.max(this.#succeededAfter, from);
+    if (method === 'Watch') this.#watchedAt = from;
     const member = this.#connections.get(connection) ?? '';
     for (const fault of this.#met.slice(this.#overcome).filter((each) => each.to <= from)) {
       fault.success = { member, after: Math.round((to - fault.to) * 1000) };

@@ -45,7 +45,8 @@ export class ShellProgram implements Disposable {
       isTied: true,
     });
     const print = (more: string) => {
-      const text = output.value.text + stripVTControlCharacters(more);
+      // A progress bar redraws its line after a carriage return.
+      const text = output.value.text + stripVTControlCharacters(more).replace(/\r\n?/g, '\n');
       output.value = { text: text.slice(-MAX_OUTPUT), isCut: output.value.isCut || text.length > MAX_OUTPUT };
     };
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', print);

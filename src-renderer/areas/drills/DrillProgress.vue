@@ -32,6 +32,8 @@ const drills = useDrills();
 const local = useClusterFeed();
 const deletes = computed(() => !run.cluster || throwawayCluster(run, local.clusters) !== undefined);
 const report = computed(() => (run.phase.kind === 'ended' ? run.phase.report : null));
+/** What a step says is about Quorate's own workload. */
+const steps = computed(() => (run.program ? run.steps.map((step) => ({ ...step, say: '' })) : run.steps));
 const tones = { held: 'ok', broken: 'danger', undecided: 'warn' } as const;
 const orDash = (value: number | null, format: (value: number) => string) =>
   value === null ? '–' : format(value);
@@ -126,7 +128,7 @@ function hintOn({ outcome, promises }: DrillReport): string | undefined {
         <ProgramReport v-else-if="run.phase.kind === 'judged'" :report="run.phase.report" />
         <div class="flex min-w-0 flex-col gap-4">
           <DrillSteps
-            :steps="run.steps"
+            :steps="steps"
             :current="['acting', 'waiting', 'failed'].includes(run.phase.kind) ? run.step : undefined"
           />
           <ProgramOutput

@@ -11,6 +11,8 @@ import ReportDownloads from './ReportDownloads.vue';
 const { report } = defineProps<{ report: ProgramReport }>();
 const words = computed(() => programReportIn(wording, report));
 const tones = { survived: 'ok', failed: 'danger', undecided: 'warn' } as const;
+/** Only the table of failures has it. It quotes etcd. */
+const MESSAGE_COLUMN = 3;
 </script>
 
 <template>
@@ -30,7 +32,14 @@ const tones = { survived: 'ok', failed: 'danger', undecided: 'warn' } as const;
           </thead>
           <tbody>
             <tr v-for="(row, index) in rows" :key="index">
-              <td v-for="(cell, column) in row" :key="column" class="whitespace-normal!">{{ cell }}</td>
+              <td
+                v-for="(cell, column) in row"
+                :key="column"
+                class="whitespace-normal!"
+                :translate="column === MESSAGE_COLUMN ? 'no' : undefined"
+              >
+                {{ cell }}
+              </td>
             </tr>
           </tbody>
         </table>

@@ -5,7 +5,7 @@ export default {
   about:
     'Quorate starts a cluster and your program, takes the steps of a drill, and reports what your program met.',
   command: 'Command',
-  commandHint: 'It gets the endpoints in ETCD_ENDPOINTS, and must keep running until the drill ends it.',
+  commandHint: 'It gets the endpoints in ETCD_ENDPOINTS, and must outlast the drill.',
   noCommand: 'Type the command that starts your program.',
   folder: 'Folder',
   folderHint: 'The command runs here. If the folder has a quorate.yaml, the cluster comes from it.',
