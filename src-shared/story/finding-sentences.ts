@@ -62,7 +62,11 @@ function watchLost(wording: Wording, seen: Of<'watch-lost'>): FindingWords {
   return {
     title: t(`story.findings.watchLost.title.${seen.cause}`),
     evidence: t('story.findings.watchLost.seen', named),
-    advice: t(`story.findings.watchLost.${seen.cause === 'compaction' ? 'adviceCompacted' : 'advice'}`),
+    advice: t(
+      seen.cause === 'compaction'
+        ? 'story.findings.watchLost.adviceCompacted'
+        : 'story.findings.watchLost.advice',
+    ),
   };
 }
 
@@ -71,10 +75,10 @@ function missedRevisions(wording: Wording, seen: Of<'missed-revisions'>): Findin
   const { missed } = seen;
   const named = { ...seen, keys: keysIn(wording, seen.keys), at: formatClockMs(seen.lostAt) };
   const what = missed
-    ? t(`story.findings.missed.${missed.first === missed.last ? 'one' : 'many'}`, missed)
+    ? t(missed.first === missed.last ? 'story.findings.missed.one' : 'story.findings.missed.many', missed)
     : t('story.findings.missed.maybe');
   return {
-    title: t(`story.findings.missed.${seen.isFromNow ? 'fromNow' : 'tooLate'}`, { what }),
+    title: t(seen.isFromNow ? 'story.findings.missed.fromNow' : 'story.findings.missed.tooLate', { what }),
     evidence: inTurn([
       t('story.findings.missed.seen', named),
       missed ? t('story.findings.missed.changes', {}, missed.changes) : t('story.findings.missed.unknown'),
@@ -94,7 +98,7 @@ function leaseNotRenewed(wording: Wording, seen: Of<'lease-not-renewed'>): Findi
   return {
     title: t('story.findings.lease.title'),
     evidence: seen.isAfterFailure ? inTurn([evidence, t('story.findings.lease.afterFailure')]) : evidence,
-    advice: t(`story.findings.lease.${seen.isAfterFailure ? 'advice' : 'adviceUnused'}`),
+    advice: t(seen.isAfterFailure ? 'story.findings.lease.advice' : 'story.findings.lease.adviceUnused'),
   };
 }
 

@@ -9,6 +9,7 @@ import { type LeaseNews, Leases } from './leases';
 import { type Members, OneMember } from './one-member';
 import { type Outage, Outages } from './outages';
 import { Polling } from './polling';
+import type { Suspicion } from './suspicion';
 import { Verdicts } from './verdicts';
 import { READING_METHODS, Watches } from './watches';
 
@@ -100,12 +101,18 @@ export class Conduct {
       this.verdicts.judge(now, gaps, 'missed-revisions');
       return;
     }
-    this.verdicts.judge(now, [
+    const all = [
       ...ofWatches,
       ...this.leases.suspicions(now),
       ...this.#oneMember.suspicions(now, isConnected, moment),
       ...this.#polling.suspicions(now, () => this.watches.ranges()),
-    ]);
+    ];
     if (!isConnected && !isRunning(this.pid)) this.endedAt = now;
+    // It may have ended long ago, so its last report can resolve a finding, but not raise one.
+    this.verdicts.judge(now, this.endedAt === null ? all : all.map(withoutVerdict));
   }
+}
+
+function withoutVerdict(suspicion: Suspicion): Suspicion {
+  return suspicion.evidence.kind === 'missed-revisions' ? suspicion : { ...suspicion, state: 'dormant' };
 }

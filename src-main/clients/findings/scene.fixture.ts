@@ -1,3 +1,4 @@
+import type { Headline } from '@shared/contract/health';
 import type {
   SeenCall,
   SeenConnection,
@@ -8,6 +9,7 @@ import type {
 import { isWithin } from '../../etcd/ranges';
 import { type Circumstances, Findings } from './findings';
 import type { Change } from './history';
+import { isoAt } from './suspicion';
 
 export const base64 = (text: string) => Buffer.from(text).toString('base64');
 export const PREFIX = { key: base64('/app/'), rangeEnd: base64('/app0') };
@@ -19,6 +21,7 @@ export class Scene {
   /** Whether the next report is a first one. */
   isFirst = true;
   hasLeader = true;
+  electedAt: number | null = null;
   size = 3;
   readonly down = new Set<string>();
   readonly faulted = new Set<number>();
@@ -102,6 +105,12 @@ export class Scene {
     return { connection, method, ...PREFIX, startedAt: this.now, ...fixed, ...more };
   }
 
+  #headline(): Headline {
+    if (this.electedAt === null) return { kind: 'waiting' };
+    const plain = { lost: null, forcedBy: null, isHandover: false, lackedQuorum: false, isSettled: false };
+    return { kind: 'elected', leader: 'n3', term: '2', at: isoAt(this.electedAt), afterMs: 1000, ...plain };
+  }
+
   #circumstances(): Circumstances {
     const nodes = [1, 2, 3].slice(0, this.size).map((port) => ({ name: `n${port}`, port }));
     const leader = { memberId: '3', name: 'n3', term: '2' };
@@ -111,7 +120,7 @@ export class Scene {
       nodes,
       isFirst: this.isFirst,
       faulted: this.faulted,
-      health: { ...health, headline: { kind: 'waiting' }, members },
+      health: { ...health, headline: this.#headline(), members },
     };
   }
 }

@@ -94,6 +94,27 @@ describe('a lost watch', () => {
     expect(scene.standing('watch-lost')).toMatchObject([{ cause: 'compaction', revision: '40' }]);
   });
 
+  it('is none when the process ended while nobody looked', async () => {
+    const scene = afterLoss();
+    scene.ended.add(1);
+    const end = { at: scene.now, by: 'client' } as const;
+    scene.now += 60_000;
+    scene.electedAt = end.at;
+    scene.isFirst = true;
+    scene.report({ connections: [scene.connection('c2', 2, { end })] });
+    await scene.pass(1);
+    expect(scene.findings.list).toEqual([]);
+  });
+
+  it('is found at once when the view opens long after the election', () => {
+    const scene = afterLoss();
+    scene.electedAt = scene.now + 1000;
+    scene.now += 60_000;
+    scene.isFirst = true;
+    scene.report();
+    expect(scene.standing('watch-lost')).toHaveLength(1);
+  });
+
   it('is counted once when a first report repeats it', () => {
     const scene = new Scene();
     const watches = [scene.watch('w1', 'c1', { end: { at: 1, by: 'lost' } })];

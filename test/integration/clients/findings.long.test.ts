@@ -35,7 +35,13 @@ describe('findings about real programs', () => {
     await viewed.open();
     const correct = await readyPrograms(
       viewed,
-      ...['library-watch', 'cancels-its-watch', 'cancels-its-stream', 'exits-with-its-watch'],
+      ...[
+        'library-watch',
+        'cancels-its-watch',
+        'cancels-its-stream',
+        'closes-its-client',
+        'exits-with-its-watch',
+      ],
     );
     const naive = await readyProgram(viewed, 'watches-once');
     const member = await killFirstNode(viewed);

@@ -76,6 +76,11 @@ const programs = {
     stream.on('error', () => undefined).cancel();
     say('ready');
   },
+  'closes-its-client': async () => {
+    await first.watch().prefix('/app/').create();
+    first.close();
+    say('ready');
+  },
   'exits-with-its-watch': () => watch(first).then(() => process.exit(0)),
 
   'resumes-from-now': () => resumeWith(() => watch(second)),
