@@ -2,7 +2,7 @@ import { type CallLogRow, type Client, MAX_CALLS } from '@shared/contract/client
 import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import type { NumberedLog } from '../base/log-view/log-view';
-import type { SeenCall } from '../local/relay/traffic';
+import type { SeenCall } from '../local/relay/traffic/report';
 
 /** A call, with who made it and where. It becomes a row only when a window shows it. */
 export interface LoggedCall {

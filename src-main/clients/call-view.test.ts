@@ -1,6 +1,6 @@
 import type { CallFilter } from '@shared/contract/clients';
 import { expect, it, onTestFinished } from 'vitest';
-import type { SeenCall } from '../local/relay/traffic';
+import type { SeenCall } from '../local/relay/traffic/report';
 import { CallLog, type LoggedCall } from './call-log';
 import { callView } from './call-view';
 

@@ -1,5 +1,5 @@
 import { type Client, MAX_DETAILS } from '@shared/contract/clients';
-import type { ClientProcess, SeenConnection, SeenLease, SeenWatch } from '../local/relay/traffic';
+import type { ClientProcess, SeenConnection, SeenLease, SeenWatch } from '../local/relay/traffic/report';
 import { isoTime } from './seen-values';
 
 /** Calls a second are the mean of this time. Milliseconds. */

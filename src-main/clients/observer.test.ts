@@ -2,7 +2,7 @@ import { sampleCluster } from '@shared/health/sample.fixture';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Listeners } from '../base/listeners';
 import { LiveValue } from '../base/live';
-import type { TrafficReport } from '../local/relay/traffic';
+import type { TrafficReport } from '../local/relay/traffic/report';
 import { UNOBSERVED } from '../members/observer';
 import { Findings } from './findings/findings';
 import { ClientObserver } from './observer';

@@ -7,7 +7,7 @@ import type { Disposable } from '../base/lifecycle';
 import { Listeners } from '../base/listeners';
 import { type Live, LiveValue, waitAtMost } from '../base/live';
 import { RefCounted } from '../base/ref-counted';
-import type { ClientFault as RelayFault, SeenCall, TrafficReport } from '../local/relay/traffic';
+import type { ClientFault as RelayFault, SeenCall, TrafficReport } from '../local/relay/traffic/report';
 import { CallLog, type LogEntry } from './call-log';
 import { detailsOf } from './client-details';
 import type { Findings } from './findings/findings';

@@ -1,6 +1,6 @@
 import { MAX_DETAILS } from '@shared/contract/clients';
 import { expect, it } from 'vitest';
-import type { SeenConnection, SeenLease, TrafficReport } from '../local/relay/traffic';
+import type { SeenConnection, SeenLease, TrafficReport } from '../local/relay/traffic/report';
 import { Roster } from './roster';
 
 const NO_FAULTS = new Map();

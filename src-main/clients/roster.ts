@@ -1,5 +1,5 @@
 import type { ClientFault, ClientsState } from '@shared/contract/clients';
-import type { TrafficReport } from '../local/relay/traffic';
+import type { TrafficReport } from '../local/relay/traffic/report';
 import { clientIdOf, ClientRecord, type Connection } from './client-record';
 
 /** How many ended clients are listed: in all, and of one program, so that a loop of etcdctl hides no other. */

@@ -26,7 +26,7 @@ import { asChosen } from './cluster/own-etcd';
 import { cloneCluster, type CloneOrder } from './recovery/clone';
 import { databasesOf, savedEntriesOf } from './recovery/databases';
 import { keptFoldersOf } from './recovery/kept-data';
-import type { ClientFault, ClientTrouble, TrafficReport } from './relay/traffic';
+import type { ClientFault, ClientTrouble, TrafficReport } from './relay/traffic/report';
 import type { Protection } from './security/protection';
 import type { User } from './security/user-file';
 import { startUpgrade, type UpgradeOptions } from './upgrade/upgrade-job';

@@ -96,7 +96,7 @@ export function flagsFor(
 
 /** Whether these flags switch on the v2 API, whose keys are neither in the database nor in a snapshot. */
 export function enablesV2(flags: readonly string[]): boolean {
-  return flags.map(parts).some(({ name, value }) => name === 'enable-v2' && isTrue(value));
+  return flags.map(flagParts).some(({ name, value }) => name === 'enable-v2' && isTrue(value));
 }
 
 /** Whether Go reads the value of a switch as true. */

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { EtcdChannel } from '../../src-main/etcd/client/channel';
 import { Auth } from '../../src-main/etcd/gen/auth_pb';
 import type { LocalClusters } from '../../src-main/local/local-clusters';
-import type { TrafficReport } from '../../src-main/local/relay/traffic';
+import type { TrafficReport } from '../../src-main/local/relay/traffic/report';
 import { cleanEnv } from '../support/etcd/clean-env';
 import { kept } from '../support/for-test';
 import { allNodes, clusterOf, LocalFixture, nodeOf, plan, startedCluster } from '../support/local-clusters';

@@ -5,7 +5,7 @@ import type { Disposable } from '../../src-main/base/lifecycle';
 import { silentLog } from '../../src-main/base/log';
 import { RelayKeeper } from '../../src-main/local/links/relay-keeper';
 import type { ListenAddress, PortPlan, RuledLink } from '../../src-main/local/relay/protocol';
-import type { TrafficReport } from '../../src-main/local/relay/traffic';
+import type { TrafficReport } from '../../src-main/local/relay/traffic/report';
 import { processesWith } from './app/leaks';
 import { launcher } from './launcher';
 

@@ -1,7 +1,7 @@
 import type { KeyRange } from '@shared/contract/keys';
 import { covers } from '@shared/key-ranges';
 import { isWithin } from '../../etcd/ranges';
-import type { SeenWatch } from '../../local/relay/traffic';
+import type { SeenWatch } from '../../local/relay/traffic/report';
 import type { Gap, GapContent } from './history';
 import type { Outages } from './outages';
 import { keysOf, overlaps } from './seen-range';

@@ -4,7 +4,7 @@ import type {
   SeenConnection,
   SeenLease,
   SeenWatch,
-} from '../../local/relay/traffic';
+} from '../../local/relay/traffic/report';
 import { type LeaseNews, Leases } from './leases';
 import { type Members, OneMember } from './one-member';
 import { type Outage, Outages } from './outages';

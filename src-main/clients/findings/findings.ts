@@ -1,7 +1,7 @@
 import type { ClientFinding } from '@shared/contract/client-findings';
 import type { Health, MemberHealth } from '@shared/contract/health';
 import type { Disposable } from '../../base/lifecycle';
-import type { SeenConnection, TrafficReport } from '../../local/relay/traffic';
+import type { SeenConnection, TrafficReport } from '../../local/relay/traffic/report';
 import { Conduct, type Moment, type OwnTraffic } from './conduct';
 import { GapLookups } from './gap-lookups';
 import type { History } from './history';

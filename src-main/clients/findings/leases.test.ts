@@ -1,6 +1,6 @@
 import { failsDrill } from '@shared/contract/client-findings';
 import { describe, expect, it } from 'vitest';
-import type { SeenLease } from '../../local/relay/traffic';
+import type { SeenLease } from '../../local/relay/traffic/report';
 import { Scene } from './scene.fixture';
 
 /** A client that has just renewed a lease on n1. c2 is its connection to n2, and c3 belongs to another process. */

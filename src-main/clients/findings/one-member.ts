@@ -1,4 +1,4 @@
-import type { SeenConnection } from '../../local/relay/traffic';
+import type { SeenConnection } from '../../local/relay/traffic/report';
 import type { Outages } from './outages';
 import { isoAt, type Suspicion } from './suspicion';
 

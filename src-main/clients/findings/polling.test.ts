@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SeenCall } from '../../local/relay/traffic';
+import type { SeenCall } from '../../local/relay/traffic/report';
 import { base64, PREFIX, Scene } from './scene.fixture';
 
 const key = (text: string) => ({ key: base64(text), rangeEnd: '' });

@@ -1,5 +1,5 @@
 import type { KeyRange } from '@shared/contract/keys';
-import type { SeenCall } from '../../local/relay/traffic';
+import type { SeenCall } from '../../local/relay/traffic/report';
 import { idOfRange, keysOf, overlaps, rangeOf, type SeenRange } from './seen-range';
 import type { Suspicion } from './suspicion';
 

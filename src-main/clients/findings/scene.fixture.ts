@@ -5,7 +5,7 @@ import type {
   SeenLease,
   SeenWatch,
   TrafficReport,
-} from '../../local/relay/traffic';
+} from '../../local/relay/traffic/report';
 import { isWithin } from '../../etcd/ranges';
 import { type Circumstances, Findings } from './findings';
 import type { Change } from './history';

@@ -1,5 +1,5 @@
 import { type ClientFinding, type FindingEvidence, showsHarm } from '@shared/contract/client-findings';
-import type { ClientProcess } from '../../local/relay/traffic';
+import type { ClientProcess } from '../../local/relay/traffic/report';
 import { isoAt, type Suspicion } from './suspicion';
 
 const idOf = ({ id, evidence }: Suspicion) => `${evidence.kind} ${id}`;

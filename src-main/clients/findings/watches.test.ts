@@ -1,6 +1,6 @@
 import { failsDrill } from '@shared/contract/client-findings';
 import { describe, expect, it } from 'vitest';
-import type { SeenCall, SeenWatch } from '../../local/relay/traffic';
+import type { SeenCall, SeenWatch } from '../../local/relay/traffic/report';
 import { base64, change, PREFIX, Scene } from './scene.fixture';
 
 /** A client that watches /app/ on n1 up to revision 40, and then loses that member. */

@@ -1,5 +1,5 @@
 import type { KeyRange } from '@shared/contract/keys';
-import type { SeenCall, SeenWatch } from '../../local/relay/traffic';
+import type { SeenCall, SeenWatch } from '../../local/relay/traffic/report';
 import { BrokenWatch, type Read, type Watch } from './broken-watch';
 import { idOfRange, overlaps, rangeOf, type SeenRange } from './seen-range';
 

@@ -1,5 +1,5 @@
 import type { ProgramCalls } from '@shared/contract/program-drills';
-import type { SeenCall } from '../../local/relay/traffic';
+import type { SeenCall } from '../../local/relay/traffic/report';
 import type { Bar } from '../report/timeline-svg';
 
 /** Further kinds of failure are counted by their status alone, because a message can hold an ID. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SeenCall, SeenConnection, SeenWatch, TrafficReport } from '../../local/relay/traffic';
+import type { SeenCall, SeenConnection, SeenWatch, TrafficReport } from '../../local/relay/traffic/report';
 import type { Fault } from '../drill-cluster';
 import { ProgramTraffic } from './program-traffic';
 import { verdictOn } from './verdict';

@@ -1,5 +1,5 @@
 import type { ProgramCalls } from '@shared/contract/program-drills';
-import type { SeenCall, SeenConnection, TrafficReport } from '../../local/relay/traffic';
+import type { SeenCall, SeenConnection, TrafficReport } from '../../local/relay/traffic/report';
 import type { Fault } from '../drill-cluster';
 import { CallCounts } from './call-counts';
 import { Outages } from './outages';

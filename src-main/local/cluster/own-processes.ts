@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { clusterArgument } from '@shared/etcd/node-flags';
+import { clusterArgument } from '@shared/local/node-flags';
 import { hasArgument, isNodeProcess, otherProgram } from '../process/process-entry';
 import type { NodeIdentity, ProcessEntry } from '../process/process-entry';
 import type { ProcessTable } from '../process/process-table';

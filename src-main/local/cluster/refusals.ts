@@ -1,5 +1,5 @@
 import type { HostAction } from '@shared/contract/base/reasons';
-import { clusterArgument } from '@shared/etcd/node-flags';
+import { clusterArgument } from '@shared/local/node-flags';
 import { Failure } from '../../base/failure';
 import type { LocalNode } from '../node/node';
 import { folderHolder } from '../process/folder-holder';

@@ -10,7 +10,7 @@ import { chooseListening } from '../process/listening';
 import type { Listening } from '../process/plan';
 import type { ClusterRecord } from '../record/record';
 import type { ClientOrder, RelayPlan } from '../relay/protocol';
-import type { ClientFault, TrafficReport } from '../relay/traffic';
+import type { ClientFault, TrafficReport } from '../relay/traffic/report';
 import { rulesOf, withoutNode } from './faults';
 import { nodePlan } from './node-plan';
 import { RelayKeeper, type RelayOptions } from './relay-keeper';

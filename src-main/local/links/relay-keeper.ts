@@ -7,7 +7,7 @@ import type { Launcher } from '../../base/programs/launcher';
 import { Backoff } from '../../base/scheduling/backoff';
 import { portHolder } from '../process/port-holder';
 import type { RelayOrder, RelayPlan, RelayReport } from '../relay/protocol';
-import type { ClientFault, TrafficReport } from '../relay/traffic';
+import type { ClientFault, TrafficReport } from '../relay/traffic/report';
 import { RelayChannel } from './relay-channel';
 import { TrafficFollower } from './traffic-follower';
 

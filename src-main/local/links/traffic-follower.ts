@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { withShortPath } from '../../base/files/socket-path';
 import type { Disposable } from '../../base/lifecycle';
 import { onTraffic, TRAFFIC_INTERVAL_MS, TRAFFIC_SOCKET } from '../relay/protocol';
-import type { SeenConnection, SeenWatch, TrafficReport } from '../relay/traffic';
+import type { SeenConnection, SeenWatch, TrafficReport } from '../relay/traffic/report';
 
 /**
  * Follows the traffic of the cluster in a folder, through all the relays that it has. While it has none, the reports are

@@ -1,5 +1,5 @@
 import { type ClusterSecurity, hasTls } from '@shared/contract/local-security';
-import { nodeFlags } from '@shared/etcd/node-flags';
+import { nodeFlags } from '@shared/local/node-flags';
 import type { ClusterRecord, NodeRecord } from '../record/record';
 import { CERTIFICATE_FLAG } from './peer-tls';
 

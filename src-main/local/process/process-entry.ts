@@ -1,4 +1,4 @@
-import { identityArguments } from '@shared/etcd/node-flags';
+import { identityArguments } from '@shared/local/node-flags';
 
 /** A process as the system's table shows it. */
 export interface ProcessEntry {

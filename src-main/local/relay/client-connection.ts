@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Dial } from './node-dialer';
 import { ThrottledPipe } from './throttled-pipe';
-import type { ClientTrouble } from './traffic';
+import type { ClientTrouble } from './traffic/report';
 import type { Tap } from './traffic/tap';
 
 /** Passes a client's bytes to a node and back, unchanged, until either closes. etcd itself refuses web pages here. */

@@ -4,7 +4,7 @@ import { isAlive } from './is-alive';
 import type { Dial } from './node-dialer';
 import type { Opener } from './opener-finder';
 import type { ClientOrder } from './protocol';
-import type { ClientFault } from './traffic';
+import type { ClientFault } from './traffic/report';
 import { Tap } from './traffic/tap';
 import { type News, TrafficLog } from './traffic/traffic-log';
 

@@ -6,7 +6,7 @@ import type { ProcessEntry } from '../process/process-entry';
 import { argumentsOf, processName } from '../process/process-name';
 import { systemProcesses } from '../process/system-processes';
 import { type Ends, otherEndOf } from './same-user';
-import type { ClientProcess } from './traffic';
+import type { ClientProcess } from './traffic/report';
 
 /** Who opened a connection; null when that cannot be found, as for another user's process, or one that has ended. */
 export type Opener = ClientProcess | 'quorate' | null;

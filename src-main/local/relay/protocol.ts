@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import type { ClientFault, ClientTrouble, TrafficReport } from './traffic';
+import type { ClientFault, ClientTrouble, TrafficReport } from './traffic/report';
 
 // What passes between the engine and a cluster's relay, as lines of JSON.
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { TlsOptions } from '@shared/contract/connections';
 import { ROOT } from '@shared/contract/access';
 import { type ClusterSecurity, hasTls } from '@shared/contract/local-security';
-import { NODE_HOSTS, tlsFlags } from '@shared/etcd/node-flags';
+import { NODE_HOSTS, tlsFlags } from '@shared/local/node-flags';
 import { writeAtomically } from '../../base/files/atomic-file';
 import { fileFailure } from '../../base/files/file-failure';
 import { PRIVATE_FOLDER } from '../../base/files/modes';

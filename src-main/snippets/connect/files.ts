@@ -8,7 +8,7 @@ import { programVariables } from '@shared/program-variables';
 import type { ConnectForm } from '@shared/snippet-forms';
 import { namespaceOf } from '../../etcd/client/credentials';
 import { readPemFile } from '../../etcd/tls/pem';
-import { filled } from '../template';
+import { filled } from '../templates/fill';
 import { type Noted, OWN_FILES, plainKeyCommand } from './settings';
 
 type Language = Exclude<ConnectForm, 'env'>;

@@ -4,7 +4,7 @@ import type { ConnectionSpec, TlsOptions } from '@shared/contract/connections';
 import { presetFiles } from '@shared/contract/kubernetes-presets';
 import type { ProgramSettings, SnippetNote } from '@shared/contract/snippets';
 import { isEncryptedKey } from '../../etcd/tls/certificates';
-import { shellCommand } from '../template';
+import { shellCommand } from '../templates/fill';
 import { tunnelFor } from './tunnel';
 
 /** The files that the user puts beside the program, where Quorate has none that the program can read. */

@@ -1,6 +1,6 @@
 import { hasTls } from '@shared/contract/connection-spec';
 import type { RouteSettings, SshHost } from '@shared/contract/routes';
-import { shellCommand } from '../template';
+import { shellCommand } from '../templates/fill';
 
 /** Not etcd's own port, at which another etcd on this machine may answer. */
 const FIRST_PORT = 12_379;

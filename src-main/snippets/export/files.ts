@@ -1,6 +1,6 @@
 import type { Snippet, SnippetNote } from '@shared/contract/snippets';
 import type { ExportForm } from '@shared/snippet-forms';
-import { filled, shellCommand } from '../template';
+import { filled, shellCommand } from '../templates/fill';
 import { type ExportedCluster, ExportPlan } from './plan';
 
 type Files = Omit<Snippet, 'notes'>;

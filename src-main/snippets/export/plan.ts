@@ -1,8 +1,8 @@
 import type { Cluster } from '@shared/contract/local';
 import { hasTls } from '@shared/contract/local-security';
 import { withoutRemoved } from '@shared/contract/nodes';
-import { NODE_HOSTS, nodeFlags, type NodeSettings, tlsFlags } from '@shared/etcd/node-flags';
-import { filled } from '../template';
+import { NODE_HOSTS, nodeFlags, type NodeSettings, tlsFlags } from '@shared/local/node-flags';
+import { filled } from '../templates/fill';
 
 type Node = Pick<Cluster['nodes'][number], 'name' | 'clientPort' | 'peerPort' | 'clientUrl' | 'isRemoved'>;
 

@@ -8,9 +8,9 @@ import ListView from '../../lists/ListView.vue';
 import UiBadge from '../../ui/UiBadge.vue';
 import { copyAnnounced } from '../../words/announce';
 import { formatNumber } from '../../words/format';
-import { processText, stateOf } from './client-text';
+import { processText, stateOf } from './state/client-text';
 import { clientCell, useClientColumns } from './columns';
-import { useClientsView } from './store';
+import { useClientsView } from './state/store';
 
 /** The programs that are connected, and a few that were. */
 const { clients, moreEnded, actions } = defineProps<{

@@ -11,7 +11,7 @@ import { useLive } from '../../rpc/live';
 import UiBanner from '../../ui/UiBanner.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { useClientActions } from './client-actions';
-import { showsCalls } from './client-text';
+import { showsCalls } from './state/client-text';
 import ClientTable from './ClientTable.vue';
 import ClusterStrip from './ClusterStrip.vue';
 import ClientPane from './details/ClientPane.vue';
@@ -19,7 +19,7 @@ import FindingList from './FindingList.vue';
 import CallLog from './log/CallLog.vue';
 import NoClients from './NoClients.vue';
 import SlowDown from './SlowDown.vue';
-import { useClientsView } from './store';
+import { useClientsView } from './state/store';
 
 /** The clients of one local cluster. The relay decodes calls while a stream is open, so no stream outlives this component. */
 const { cluster } = defineProps<{ cluster: Cluster }>();

@@ -6,8 +6,8 @@ import { computed } from 'vue';
 import { t } from '../../i18n/text';
 import { findingWords } from '../../words/finding';
 import { formatClock } from '../../words/format';
-import { processText } from './client-text';
-import { useClientsView } from './store';
+import { processText } from './state/client-text';
+import { useClientsView } from './state/store';
 
 /** What the clients do wrong: harm first, then advice, then what no longer holds. */
 const { findings, clients } = defineProps<{

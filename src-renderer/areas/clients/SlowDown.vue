@@ -12,7 +12,7 @@ import UiDialog from '../../ui/overlays/UiDialog.vue';
 import UiDialogCancel from '../../ui/overlays/UiDialogCancel.vue';
 import UiFailure from '../../ui/UiFailure.vue';
 import { formatNumber } from '../../words/format';
-import { processText } from './client-text';
+import { processText } from './state/client-text';
 
 /** Asks by how much to delay a client. */
 const { cluster, client } = defineProps<{ cluster: string; client: Client }>();

@@ -6,8 +6,8 @@ import { type Actions, useActions } from '../../actions/use-actions';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
 import { showToast } from '../../ui/overlays/toast';
-import { processText, showsCalls } from './client-text';
-import { useClientsView } from './store';
+import { processText, showsCalls } from './state/client-text';
+import { useClientsView } from './state/store';
 
 /** A client that is between two attempts to connect can still take a fault: the engine knows whether its process has ended. */
 const withoutProcess = ({ process }: Client) => (process ? null : t('clients.action.noProcess'));

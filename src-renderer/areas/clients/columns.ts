@@ -5,7 +5,7 @@ import { type ListColumns, useColumns } from '../../lists/columns';
 import type { CopiedCell } from '../../lists/copies';
 import type { Column } from '../../ui/list/columns';
 import { formatAmount, formatBytes, formatNumber } from '../../words/format';
-import { processText, showsCalls, stateOf } from './client-text';
+import { processText, showsCalls, stateOf } from './state/client-text';
 
 const ids = [
   'process',

@@ -1,6 +1,6 @@
 import { hexId } from '../../../etcd/ids';
 import type { MessageStart } from '../grpc/message-start';
-import type { SeenCall } from './index';
+import type { SeenCall } from './report';
 
 // The field numbers are those of resources/proto/. Only what is listed here is ever read from a request.
 

@@ -1,6 +1,6 @@
 import { type CallListener, GrpcConnection } from '../grpc/grpc-connection';
 import type { Headers } from '../grpc/headers';
-import type { ClientProcess, SeenConnection } from './index';
+import type { ClientProcess, SeenConnection } from './report';
 import { Call, type CallContext } from './call';
 import { now } from './clock';
 import { RenewalStream } from './renewal-stream';

@@ -1,4 +1,4 @@
-import type { SeenCall, SeenConnection, SeenLease, SeenWatch, TrafficReport } from './index';
+import type { SeenCall, SeenConnection, SeenLease, SeenWatch, TrafficReport } from './report';
 import { now } from './clock';
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };

@@ -9,7 +9,7 @@ import UiButton from '../../../ui/buttons/UiButton.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import UiSidePane from '../../../ui/UiSidePane.vue';
 import { formatClock, formatNumber } from '../../../words/format';
-import { processText, showsCalls } from '../client-text';
+import { processText, showsCalls } from '../state/client-text';
 import ClientLeases from './ClientLeases.vue';
 import ClientWatches from './ClientWatches.vue';
 import PaneSection from './PaneSection.vue';

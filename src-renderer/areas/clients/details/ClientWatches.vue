@@ -6,7 +6,7 @@ import { t } from '../../../i18n/text';
 import PlaceLink from '../../../navigation/PlaceLink.vue';
 import KeyText from '../../../values/KeyText.vue';
 import { formatClock, formatNumber, shortened } from '../../../words/format';
-import { partsInKeys } from '../range-place';
+import { partsInKeys } from '../state/range-place';
 import PaneSection from './PaneSection.vue';
 
 /** A client's watches, each with where it began and how far it has come. */

@@ -10,8 +10,8 @@ import { choice } from '../../../ui/form/choice';
 import UiField from '../../../ui/form/UiField.vue';
 import UiSelect from '../../../ui/form/UiSelect.vue';
 import UiSwitch from '../../../ui/form/UiSwitch.vue';
-import { processText } from '../client-text';
-import { callKinds, useClientsView } from '../store';
+import { processText } from '../state/client-text';
+import { callKinds, useClientsView } from '../state/store';
 
 /** The part of the toolbar that chooses the calls. */
 const { clients } = defineProps<{ clients: readonly Client[] }>();

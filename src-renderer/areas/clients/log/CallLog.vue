@@ -14,7 +14,7 @@ import UiListCount from '../../../ui/list/UiListCount.vue';
 import UiBadge from '../../../ui/UiBadge.vue';
 import UiFailure from '../../../ui/UiFailure.vue';
 import { formatNumber } from '../../../words/format';
-import { useClientsView } from '../store';
+import { useClientsView } from '../state/store';
 import { useCallActions } from './call-actions';
 import CallFilter from './CallFilter.vue';
 import CallLine from './CallLine.vue';

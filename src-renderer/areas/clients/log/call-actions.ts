@@ -5,8 +5,8 @@ import { type Actions, useActions } from '../../../actions/use-actions';
 import { t } from '../../../i18n/text';
 import { openPlace } from '../../../navigation/open-place';
 import { copyWholeKey } from '../../../values/copy';
-import { partsInKeys } from '../range-place';
-import { useClientsView } from '../store';
+import { partsInKeys } from '../state/range-place';
+import { useClientsView } from '../state/store';
 
 const partsOf = ({ range }: CallRow) => range && partsInKeys(range);
 

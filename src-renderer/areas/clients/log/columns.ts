@@ -7,7 +7,7 @@ import { type ListColumns, useColumns } from '../../../lists/columns';
 import type { CopiedCell } from '../../../lists/copies';
 import type { Column } from '../../../ui/list/columns';
 import { formatClock, formatClockMs, formatMs, formatNumber } from '../../../words/format';
-import { processText } from '../client-text';
+import { processText } from '../state/client-text';
 
 const ids = ['time', 'client', 'member', 'method', 'key', 'duration', 'result', 'revision'] as const;
 export type CallColumn = (typeof ids)[number];

@@ -1,7 +1,7 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 import { QUOTE } from '@shared/patterns/programs';
 
-const templates = import.meta.glob<string>('../../resources/snippets/*.template', {
+const templates = import.meta.glob<string>('../../../resources/snippets/*.template', {
   query: '?raw',
   import: 'default',
 });
@@ -16,7 +16,7 @@ const SECTION = /^#if (!?)(\w+)\n([^]*?)^#end\n/gm;
  * the caller quotes it.
  */
 export async function filled(file: string, values: Values): Promise<string> {
-  const load = templates[`../../resources/snippets/${file}.template`];
+  const load = templates[`../../../resources/snippets/${file}.template`];
   if (!load) throw new Error(`There is no template for ${file}.`);
   return (await load())
     .replaceAll('\r\n', '\n')

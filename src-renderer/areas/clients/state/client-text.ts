@@ -1,6 +1,6 @@
 import type { Client } from '@shared/contract/clients';
-import { t } from '../../i18n/text';
-import { formatMs } from '../../words/format';
+import { t } from '../../../i18n/text';
+import { formatMs } from '../../../words/format';
 
 /** A process with its ID, which tells two runs of one program apart. */
 export function processText(process: Client['process']): string {

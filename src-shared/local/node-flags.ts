@@ -1,6 +1,6 @@
 import type { ClusterTuning } from '../contract/local';
 import { type ClusterSecurity, hasTls } from '../contract/local-security';
-import { flagParts } from './flags';
+import { flagParts } from '../etcd/flags';
 
 /** No page has this origin: browsers refuse port 1 (Fetch standard, "bad port"). */
 const NOBODYS_ORIGIN = 'http://127.0.0.1:1';

@@ -1,8 +1,8 @@
 import { noCondition } from '@shared/contract/watch-rules';
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { useConnection } from '../../connection/current';
-import { useLogFilter } from '../../lists/log/log-filter';
+import { useConnection } from '../../../connection/current';
+import { useLogFilter } from '../../../lists/log/log-filter';
 
 export const callKinds = ['all', 'reads', 'writes', 'watches', 'leases', 'locks'] as const;
 type CallKind = (typeof callKinds)[number];
