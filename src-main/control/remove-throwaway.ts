@@ -1,9 +1,9 @@
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { killMarked } from '../base/programs/marked-processes';
 
 /** Kills what runs for a throwaway cluster, and deletes its data folder. Nobody needs its data, so nothing is stopped in order. */
 export async function removeThrowaway(folder: string, known: readonly number[]): Promise<void> {
   await killMarked(folder, known);
   // In the same turn as the last look at the processes, so that the engine can neither start another nor write a file.
-  rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  if (existsSync(folder)) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 }

@@ -1,10 +1,11 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { fileFailure } from '../base/files/file-failure';
+import { errorText } from '../base/failure';
 import { PRIVATE_FOLDER } from '../base/files/modes';
 import { startupErrorText } from '../base/host/startup-error';
 import { DisposableStore } from '../base/lifecycle';
+import { texts } from '../base/texts';
 import { removeThrowaway } from '../control/remove-throwaway';
 import { headlessHost } from '../hosting/headless-host';
 import { startHost } from '../hosting/start-host';
@@ -21,11 +22,6 @@ let known: readonly number[] = [];
 let ending: Promise<never> | undefined;
 
 async function serve(): Promise<void> {
-  try {
-    mkdirSync(folder, { mode: PRIVATE_FOLDER });
-  } catch (error) {
-    throw fileFailure(error, folder, 'create');
-  }
   process.env['QUORATE_FIRST_PORT'] = String(await claimPorts());
   const etcdPaths = [...(await chosenEtcds(usersFolder)), ...(await homesIn(join(usersFolder, 'etcd')))];
   const host = { ...headlessHost(__dirname, false), kind: 'background' } as const;
@@ -46,12 +42,19 @@ function end(): void {
   ending ??= remove().catch(() => process.exit(1));
 }
 
+function fail(reason: string): void {
+  process.stderr.write(`${reason}\n`);
+  end();
+}
+
 for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.on(signal, end);
 for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
 createInterface(process.stdin)
   .on('line', (line) => (known = line.match(/\d+/g)?.map(Number) ?? []))
   .once('close', end);
-serve().catch((error: unknown) => {
-  process.stderr.write(`${startupErrorText(error)}\n`);
-  end();
-});
+try {
+  mkdirSync(folder, { mode: PRIVATE_FOLDER });
+  serve().catch((error: unknown) => fail(startupErrorText(error)));
+} catch (error) {
+  fail(texts.control.noTemporaryFolder(errorText(error)));
+}

@@ -12,6 +12,8 @@ export const control = {
     `Quorate’s background process ended as it started. See log/engine.log in ${dataFolder}.`,
   lost: 'Quorate was closed before the command was done. Check what took effect before you repeat it.',
   throwawayEnded: 'Quorate’s process for the throwaway cluster has ended. It may have been killed.',
+  noTemporaryFolder: (reason: string) =>
+    `Quorate cannot make a temporary folder (${reason}). Set TMPDIR to a folder that you can write to.`,
   otherVersion: ({ host, version, pid }: Running, own: string) =>
     `Quorate ${version} is running (process ${pid}), but this command is version ${own}. ` +
     `${host === 'background' ? 'Let its commands end' : 'Close it'}, then try again.`,
