@@ -13,6 +13,7 @@ import type { CallOptions } from '../etcd/client/call-options';
 import type { EtcdClient } from '../etcd/client/client';
 import type { LocalClusters } from '../local/local-clusters';
 import type { Timeline } from '../timeline/timeline';
+import type { Fault } from './program/program-traffic';
 
 /** What is expected must come within this time: nine nodes on a busy machine need a good part of it. Milliseconds. */
 const EXPECTED_WITHIN_MS = 60_000;
@@ -27,14 +28,6 @@ const FILLER_BYTES = 2 ** 18;
 const PROBE_KEY = Buffer.from('quorate-drill/probe');
 /** A write that goes through Raft and the quota, but changes no key and no revision, because its condition never holds. */
 const EMPTY_WRITE = { compare: [createdAt(PROBE_KEY, -1n)], success: [putOperation({ key: PROBE_KEY })] };
-
-/** What a drill did to some nodes. It began at `from` and was done at `to`, in milliseconds since 1970. */
-export interface Fault {
-  readonly kind: FaultKind;
-  readonly nodes: readonly string[];
-  readonly from: number;
-  readonly to: number;
-}
 
 /**
  * The cluster of a drill: finds its nodes by role, and checks the drill's expectations. Throws NOT_FOUND once it is

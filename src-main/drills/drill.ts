@@ -21,7 +21,7 @@ import type { Timelines } from '../timeline/timelines';
 import { perform } from './actions';
 import { drillDictionary } from './dictionary';
 import { DrillCluster } from './drill-cluster';
-import { type ProgramNeeds, ProgramTrial } from './program/program-trial';
+import { type ProgramNeeds, ProgramTrial } from './program-trial';
 import { reportText, type Seen } from './report/report-text';
 import type { Trial } from './trial';
 import { type WorkloadNeeds, WorkloadTrial } from './workload-trial';

@@ -47,7 +47,8 @@ function findingOf(wording: Wording, finding: ClientFinding): ProgramWords['find
   const { title, evidence, advice } = findingIn(wording, finding);
   const isHarm = failsDrill(finding);
   const otherwise = finding.resolvedAt === null ? 'advice' : 'resolved';
-  const kind = t(`story.program.finding.${isHarm ? 'harm' : otherwise}`);
+  const weight = isHarm ? 'harm' : otherwise;
+  const kind = t(`story.program.finding.${weight}`);
   return {
     isHarm,
     title: t('story.program.finding.title', { kind, name: finding.process.name, title }),

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SeenCall, SeenConnection, SeenWatch, TrafficReport } from '../../local/relay/traffic/report';
-import type { Fault } from '../drill-cluster';
-import { ProgramTraffic } from './program-traffic';
+import { type Fault, ProgramTraffic } from './program-traffic';
 import { verdictOn } from './verdict';
 
 /** A connection has the name of its member, and member nN has port N. */

@@ -1,8 +1,15 @@
-import type { ProgramCalls } from '@shared/contract/program-drills';
+import type { FaultKind, ProgramCalls } from '@shared/contract/program-drills';
 import type { SeenCall, SeenConnection, TrafficReport } from '../../local/relay/traffic/report';
-import type { Fault } from '../drill-cluster';
 import { CallCounts } from './call-counts';
 import { Outages } from './outages';
+
+/** What a drill did to some nodes. It began at `from` and was done at `to`, in milliseconds since 1970. */
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly nodes: readonly string[];
+  readonly from: number;
+  readonly to: number;
+}
 
 /** They last as long as the program wants, so their duration is no wait for etcd. */
 const BLOCKING = new Set(['Lock', 'Campaign', 'Observe', 'Snapshot']);

@@ -70,7 +70,7 @@ export class ShellProgram implements Disposable {
       signalGroup(pid, 'SIGKILL');
     }
     // A daemon has left the group.
-    await killMarked(this.#dataFolder, null);
+    await killMarked(this.#dataFolder, []);
     stdout?.destroy();
     stderr?.destroy();
   }

@@ -1,22 +1,22 @@
 import type { DrillOrder, DrillRun } from '@shared/contract/drills';
 import { type ClusterTuning, defaultTuning } from '@shared/contract/local';
 import type { ProgramOrder, ProgramOutput, ProgramReport } from '@shared/contract/program-drills';
-import { clusterFileIn } from '../../base/files/cluster-file-path';
-import { DisposableStore } from '../../base/lifecycle';
-import { LiveValue, pause } from '../../base/live';
-import { programEnvironment } from '../../base/programs/program-environment';
-import { userEnvironment } from '../../base/programs/user-environment';
-import type { Clients } from '../../clients/clients';
-import type { ClientObserver } from '../../clients/observer';
-import type { ClusterFiles } from '../../cluster-files/cluster-files';
-import type { Connections } from '../../connections/connections';
-import type { DrillCluster } from '../drill-cluster';
-import { timelineSvg } from '../report/timeline-svg';
-import { slugOf } from '../slug';
-import { type Trial, tuningOf } from '../trial';
-import { ProgramTraffic } from './program-traffic';
-import { ShellProgram } from './shell-program';
-import { mayChange, verdictOn } from './verdict';
+import { clusterFileIn } from '../base/files/cluster-file-path';
+import { DisposableStore } from '../base/lifecycle';
+import { LiveValue, pause } from '../base/live';
+import { programEnvironment } from '../base/programs/program-environment';
+import { userEnvironment } from '../base/programs/user-environment';
+import type { Clients } from '../clients/clients';
+import type { ClientObserver } from '../clients/observer';
+import type { ClusterFiles } from '../cluster-files/cluster-files';
+import type { Connections } from '../connections/connections';
+import type { DrillCluster } from './drill-cluster';
+import { timelineSvg } from './report/timeline-svg';
+import { slugOf } from './slug';
+import { type Trial, tuningOf } from './trial';
+import { ProgramTraffic } from './program/program-traffic';
+import { ShellProgram } from './program/shell-program';
+import { mayChange, verdictOn } from './program/verdict';
 
 export interface ProgramNeeds {
   readonly dataFolder: string;
@@ -74,7 +74,8 @@ export class ProgramTrial implements Trial {
 
   async begin(subject: DrillCluster, tell: (phase: DrillRun['phase']) => void): Promise<void> {
     const { signal } = subject;
-    const traffic = await this.#follow(subject);
+    const { observer, traffic } = this.#follow(subject);
+    await observer.ready();
     await this.#startProgram(subject);
     tell({ kind: 'connecting' });
     const until = performance.now() + CONNECTS_WITHIN_MS;
@@ -87,9 +88,9 @@ export class ProgramTrial implements Trial {
     signal.throwIfAborted();
   }
 
-  async judge({ timeline, signal }: DrillCluster, { steps }: DrillRun) {
-    if (!this.#following) throw new Error('The trial has not begun.');
-    const { observer, traffic } = this.#following;
+  async judge(subject: DrillCluster, { steps }: DrillRun) {
+    const { timeline, signal } = subject;
+    const { observer, traffic } = this.#follow(subject);
     const stepsEndedAt = Date.now();
     const isAsPlanned = steps.every(({ notes }) =>
       notes.every((note) => note.kind !== 'expected' || note.isMet),
@@ -119,7 +120,9 @@ export class ProgramTrial implements Trial {
     return this.#parts.dispose();
   }
 
-  async #follow(subject: DrillCluster): Promise<ProgramTraffic> {
+  /** Begins at the first call. */
+  #follow(subject: DrillCluster) {
+    if (this.#following) return this.#following;
     const observer = this.#parts.add(this.#needs.clients.hold(subject.id)).value;
     // A node that is replaced takes its name along.
     const names = new Map<number, string>();
@@ -129,9 +132,7 @@ export class ProgramTrial implements Trial {
     };
     const traffic = new ProgramTraffic(subject.faults, memberAt);
     this.#parts.add(observer.onReport((report) => traffic.take(report)));
-    this.#following = { observer, traffic };
-    await observer.ready();
-    return traffic;
+    return (this.#following = { observer, traffic });
   }
 
   async #startProgram({ id, clusters, signal }: DrillCluster): Promise<void> {
