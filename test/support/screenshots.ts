@@ -7,6 +7,7 @@ import { TestHome } from './app/home';
 import { nodesIn } from './app/cluster-record';
 import { etcdctlAt } from './etcd/etcdctl';
 import { drillScreens } from './drill-screens';
+import { programScreens } from './program-screens';
 import { contentsScreens } from './keys/contents-screens';
 import { groupingScreens } from './keys/grouping-screens';
 import { valueScreens } from './keys/value-screens';
@@ -88,6 +89,7 @@ export const EVERY_WALK: Readonly<Record<string, readonly Screen[]>> = {
   ],
   upkeep,
   'an upgrade': upgradeScreens,
+  'a drill of a program': programScreens,
   'a cluster file': clusterFileScreens,
   'history, access and routes': remoteScreens,
 };
