@@ -20,7 +20,7 @@ export const programScreens: readonly Screen[] = [
   {
     name: 'program-report',
     show: async ({ page }) => {
-      await page.keyboard.press('Enter');
+      await page.getByRole('dialog').getByRole('button', { name: 'Run', exact: true }).click();
       await page.getByText('Your program survived.').waitFor({ timeout: 90_000 });
     },
   },
