@@ -101,7 +101,7 @@ export class ClientObserver implements Disposable {
 
   async dispose(): Promise<void> {
     await this.#following.dispose();
-    await this.findings.dispose();
+    this.findings.dispose();
   }
 
   #startFollowing(): Disposable {

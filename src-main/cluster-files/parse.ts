@@ -90,7 +90,10 @@ function checkNodes(document: Document, yaml: string, note: Note): void {
         const [name, range] = [pair.key.value, pair.key.range ?? []];
         const first = seen.get(name);
         if (name === '') note('empty-name', range);
-        else if (first) return note('duplicate', range, String(placeIn(yaml, first).line), String(name));
+        else if (first) {
+          note('duplicate', range, String(placeIn(yaml, first).line), String(name));
+          return;
+        }
         seen.set(name, range);
       }
     },

@@ -57,7 +57,8 @@ function jsonSchemaText(): string {
   };
   // An override cannot add definitions, and the schemas are not recursive, so each reference is replaced by its target.
   function convert(schema: v.GenericSchema): JsonSchema {
-    const { $schema: _, $defs = {}, ...converted } = toJsonSchema(schema, config);
+    const { $defs = {}, ...converted } = toJsonSchema(schema, config);
+    delete converted.$schema;
     const inlined = (_name: string, part: JsonSchema | undefined): unknown =>
       part?.$ref
         ? { ...($defs[part.$ref.replace('#/$defs/', '')] as JsonSchema), ...part, $ref: undefined }
