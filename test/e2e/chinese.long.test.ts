@@ -1,8 +1,14 @@
 import { expect, it } from 'vitest';
+import { etcdFolders } from '../support/etcd/etcd';
 import { flawsInChinese } from '../support/language/chinese';
 import { EVERY_WALK, walk } from '../support/screenshots';
 
-it.each(Object.entries(EVERY_WALK))(
+// An upgrade needs two versions of etcd.
+const walks = Object.entries(EVERY_WALK).filter(
+  ([name]) => name !== 'an upgrade' || etcdFolders().length > 1,
+);
+
+it.each(walks)(
   'the screens of %s have no English and no clipped text in Chinese',
   { timeout: 1_200_000 },
   async (_, screens) => {
