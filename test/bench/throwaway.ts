@@ -10,7 +10,7 @@ import { firstEtcd } from '../support/etcd/etcd';
 import { freePorts } from '../support/ports';
 import { median, print } from './measure';
 
-/** The first election comes at random, between 0.2 and 1.1 s after the start. */
+/** The first election comes at random. By hand, the nodes also often wait for each other for a second or two: see `startFirstTime`. */
 const ROUNDS = 41;
 const NAMES = ['n1', 'n2', 'n3'];
 
@@ -31,10 +31,13 @@ export async function throwaway(): Promise<void> {
       runs.push(performance.now() - began);
     }
     print({ name: 'run', value: median(runs), unit: 'ms', floor: median(floors) });
+    print({ name: 'run.mean', value: mean(runs), unit: 'ms', floor: mean(floors) });
   } finally {
     await home.dispose();
   }
 }
+
+const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value) / values.length;
 
 async function byHand(parent: string): Promise<number> {
   const folder = await mkdtemp(join(parent, 'by-hand-'));

@@ -79,16 +79,23 @@ function list(folder: string): MarkedProcess[] {
   return process.platform === 'linux' ? listInProc(folder) : listByPs(folder);
 }
 
+/** Leaves out the processes that are older than this one, which made the mark. */
 function listInProc(folder: string): MarkedProcess[] {
+  const since = statOf('self').start;
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
-    .map((pid) => {
-      const stat = textOf(`/proc/${pid}/stat`);
-      // The name before these fields can hold any character.
-      const [state, parent] = stat.slice(stat.lastIndexOf(')') + 2).split(' ', 2);
-      const mark = markIn(`\0${textOf(`/proc/${pid}/environ`)}`, '\0', folder);
-      return { pid: Number(pid), parent: Number(parent), isZombie: state === 'Z', mark };
+    .flatMap((pid) => {
+      const { start, ...stat } = statOf(pid);
+      if (start < since) return [];
+      return { ...stat, pid: Number(pid), mark: markIn(`\0${textOf(`/proc/${pid}/environ`)}`, '\0', folder) };
     });
+}
+
+/** See proc_pid_stat(5). The name before these fields can hold any character. */
+function statOf(pid: string) {
+  const text = textOf(`/proc/${pid}/stat`);
+  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
+  return { isZombie: fields[0] === 'Z', parent: Number(fields[1]), start: Number(fields[19] ?? 0) };
 }
 
 /** Empty for a process that is gone, or another user's. */

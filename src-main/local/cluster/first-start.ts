@@ -1,30 +1,34 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Failure } from '../../base/failure';
 import { pause } from '../../base/live';
-import { missingData } from '../data/missing-data';
 import type { ClusterLinks } from '../links/cluster-links';
 import type { LocalNode } from '../node/node';
 
-/** The others wait a second for the first node's answer, so a longer wait would gain nothing. Milliseconds. */
-const HEAD_START_MS = 1000;
+/** A node that is slower than this finds the others ready to answer. Milliseconds. */
+const CLOSED_MS = 1000;
 const LOOK_MS = 5;
 
 /**
  * Starts the nodes of a new cluster with `launch`, and saves them up to two seconds. A new etcd asks each peer whether it is a member already
  * (`isMemberBootstrapped`), and answers no such question meanwhile. So nodes that start together wait for each other, a second
- * for each. Here the first node finds the others' ports closed and goes on at once, and then it answers them.
+ * for each. Here they find the peer ports closed, and go on at once.
  */
 export function startFirstTime(
-  [first, ...others]: readonly LocalNode[],
+  nodes: readonly LocalNode[],
   links: Pick<ClusterLinks, 'withPeerPortsClosed'>,
   launch: () => Promise<Failure[]>,
 ): Promise<Failure[]> {
-  if (!first || others.length === 0) return launch();
-  return links.withPeerPortsClosed(others, async () => {
+  if (nodes.length === 1) return launch();
+  return links.withPeerPortsClosed(nodes, async () => {
     const failures = await launch();
-    const end = performance.now() + HEAD_START_MS;
-    // etcd writes its log once it has asked.
-    while (first.lives && missingData(first.dataFolder) !== null && performance.now() < end)
-      await pause(LOOK_MS);
+    const end = performance.now() + CLOSED_MS;
+    while (nodes.some(hasYetToAsk) && performance.now() < end) await pause(LOOK_MS);
     return failures;
   });
+}
+
+/** etcd begins its write-ahead log right after it has asked. */
+function hasYetToAsk({ lives, dataFolder }: LocalNode): boolean {
+  return lives && !['wal.tmp', 'wal'].some((name) => existsSync(join(dataFolder, 'member', name)));
 }
