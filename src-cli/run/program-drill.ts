@@ -1,15 +1,16 @@
 import type { BuildOrder } from '@shared/contract/cluster-files';
 import { type DrillScript, drillSize } from '@shared/contract/drill-script';
 import { isOver, type ReportFormat } from '@shared/contract/drills';
+import { wasMissed } from '@shared/contract/program-drills';
 import * as v from 'valibot';
-import { waitAtMost } from '../../src-main/base/live';
+import { pause, waitAtMost } from '../../src-main/base/live';
 import { language } from '../../src-main/base/texts';
 import type { EngineClient } from '../../src-main/control/client';
 import { runOnce, stepTeller, whyStopped } from '../drill/progress';
 import { refuseUnwritable, saveReports } from '../drill/report-files';
 import { scriptOf } from '../drill/script';
 import type { Invocation } from '../frame/action';
-import { CommandError, COULD_NOT_RUN, FINDING, FINE } from '../frame/exit';
+import { CommandError, COULD_NOT_RUN, FINDING, FINE, INTERRUPTED } from '../frame/exit';
 import { texts } from '../texts/index';
 import type { RunningCommand } from './command';
 import type { DrillOptions } from './drill-options';
@@ -19,6 +20,8 @@ type DrillInvocation = Invocation<DrillOptions & ClusterChoice>;
 
 /** A program that ends this soon after the drill needs no remark. Milliseconds. */
 const ENDS_SOON_MS = 100;
+/** Ctrl+C goes to the program, too, and its end may be noticed this long before the signal. Milliseconds. */
+const SIGNAL_LAG_MS = 50;
 
 /** Checks the options of a drill, before anything starts. Null without --drill. */
 export async function prepareDrill(invocation: DrillInvocation): Promise<ProgramDrill | null> {
@@ -51,14 +54,16 @@ class ProgramDrill {
     throw new CommandError(code, message, next);
   }
 
-  /** Reports the drill, waits for the program, and returns the exit code. Ctrl+C ends the program, and that ends the drill. */
+  /** Reports the drill, waits for the program, and returns the exit code. Ctrl+C interrupts the drill. */
   async follow(engine: EngineClient, program: RunningCommand): Promise<number> {
-    const { options, output } = this.invocation;
+    const { options, output, signal } = this.invocation;
     const say = texts.drill.program;
+    signal.addEventListener('abort', () => void engine.drills.interrupt({}).catch(() => undefined));
     let hasEnded = false;
     const ended = program.ended.then(async (status) => {
       hasEnded = true;
-      await engine.drills.programEnded({ status }).catch(() => undefined);
+      await pause(SIGNAL_LAG_MS, signal);
+      if (!signal.aborted) await engine.drills.programEnded({ status }).catch(() => undefined);
       return status;
     });
     const isRunning = () => !hasEnded;
@@ -75,6 +80,8 @@ class ProgramDrill {
       return COULD_NOT_RUN;
     }
     await this.#report((format) => engine.drills.report({ format, language }));
+    if (phase.report.verdict === 'interrupted') return (await ended) || INTERRUPTED;
+    if (wasMissed(phase.report)) output.note(say.missed);
     const code = phase.report.verdict === 'survived' ? FINE : FINDING;
     if (options.stop && isRunning()) {
       program.stop();

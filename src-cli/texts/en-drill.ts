@@ -32,6 +32,8 @@ export const drill = {
     stop: 'end the command after the drill, instead of waiting for it',
     needsDrill: '--junit, --html and --stop need --drill.',
     waits: 'The drill begins when your program connects.',
+    missed:
+      'No fault hit a member that your program was using. Try --drill rolling-restart, which hits every member.',
     stillRuns: 'The drill is over, and your program still runs. Ctrl+C ends it; next time, --stop does.',
   },
   /** By the code of a failure. */

@@ -31,6 +31,7 @@ export const drill = {
     stop: '演练结束后终止命令，而不是等待它退出',
     needsDrill: '--junit、--html 和 --stop 需要与 --drill 一起使用。',
     waits: '你的程序连接后，演练即开始。',
+    missed: '故障没有影响你的程序正在使用的成员。请试试 --drill rolling-restart，它会影响每个成员。',
     stillRuns: '演练已结束，你的程序仍在运行。按 Ctrl+C 可将其结束；下次可使用 --stop。',
   },
   advice: {

@@ -1,4 +1,4 @@
-import type { Checkpoint } from '@shared/contract/checkpoints';
+import { BEFORE_RESET, type Checkpoint } from '@shared/contract/checkpoints';
 import type {
   BuildOrder,
   BuiltCluster,
@@ -118,7 +118,8 @@ export class ClusterFiles {
   }
 
   async #remove({ id, name, folder }: Cluster): Promise<void> {
-    const checkpoints = (await this.needs.checkpointsIn(folder)).map((each) => each.name);
+    const saved = await this.needs.checkpointsIn(folder);
+    const checkpoints = saved.map((each) => each.name).filter((each) => each !== BEFORE_RESET);
     if (checkpoints.length > 0) throw new Failure('CLUSTER_HAS_CHECKPOINTS', { name, checkpoints });
     await this.needs.clusters.remove(id, name);
   }

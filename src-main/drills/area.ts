@@ -51,6 +51,7 @@ export function drillsArea(needs: Needs, os: Implementer['drills']) {
       serveLive(drill?.program?.output ?? new LiveValue({ text: '', isCut: false }), signal),
     ),
     programEnded: os.programEnded.handler(({ input }) => drill?.program?.programEnded(input.status)),
+    interrupt: os.interrupt.handler(() => drill?.program?.interrupt()),
     start: os.start.handler(async ({ input }) => {
       const order = await checkedOrder(input, needs.host.terminal);
       if (drill) throw new Failure('DRILL_OPEN', {});

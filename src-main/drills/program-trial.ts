@@ -44,6 +44,7 @@ export class ProgramTrial implements Trial {
   readonly #cutShort = new AbortController();
   #following: { readonly observer: ClientObserver; readonly traffic: ProgramTraffic } | null = null;
   #exitStatus: number | null = null;
+  #isInterrupted = false;
 
   constructor(order: DrillOrder, program: ProgramOrder, needs: ProgramNeeds) {
     this.#order = order;
@@ -57,6 +58,11 @@ export class ProgramTrial implements Trial {
 
   programEnded(status: number): void {
     this.#exitStatus = status;
+    this.#cutShort.abort();
+  }
+
+  interrupt(): void {
+    this.#isInterrupted = true;
     this.#cutShort.abort();
   }
 
@@ -95,22 +101,23 @@ export class ProgramTrial implements Trial {
     const isAsPlanned = steps.every(({ notes }) =>
       notes.every((note) => note.kind !== 'expected' || note.isMet),
     );
-    const look = async (): Promise<ProgramReport> => {
+    const look = async (): Promise<{ report: ProgramReport; isFinal: boolean }> => {
       await observer.flush();
       const [findings, exitStatus] = [[...observer.findings.list], this.#exitStatus];
       const { watches, leases, undecided: unsettled } = observer.findings.recovery();
-      const hasEnded = exitStatus !== null;
-      const verdict = verdictOn({ traffic, hasEnded, isAsPlanned, stepsEndedAt, findings, unsettled });
-      return { verdict, exitStatus, ...traffic.calls, watches, leases, findings };
+      const ending = { hasEnded: exitStatus !== null, isInterrupted: this.#isInterrupted };
+      const verdict = verdictOn({ ...ending, traffic, isAsPlanned, stepsEndedAt, findings, unsettled });
+      const report = { verdict, exitStatus, ...traffic.calls, watches, leases, findings };
+      return { report, isFinal: !mayChange(verdict, unsettled) };
     };
     const until = performance.now() + RECOVERS_WITHIN_MS;
-    let report = await look();
-    while (mayChange(report.verdict) && performance.now() < until && !signal.aborted) {
+    let seen = await look();
+    while (!seen.isFinal && performance.now() < until && !signal.aborted) {
       await pause(LOOK_EVERY_MS, signal);
-      report = await look();
+      seen = await look();
     }
     return {
-      phase: { kind: 'judged', report } as const,
+      phase: { kind: 'judged', report: seen.report } as const,
       picture: timelineSvg(timeline, traffic.counts.bars),
     };
   }

@@ -9,8 +9,17 @@ const missed = { first: '41', last: '44', changes: 2, isPartial: false };
 const oneMember = { kind: 'one-member', member: 'n1', members: 3, since: at } as const;
 
 it.each<[string, string, FindingEvidence]>([
-  ['Has connected to only one member so far', 'to n1, one of 3 members', { ...oneMember, strandedAt: null }],
-  ['Connects to only one member', 'did not move to another', { ...oneMember, strandedAt: at }],
+  [
+    'Has connected to only one member so far',
+    'to n1, one of 3 members',
+    { ...oneMember, lostAt: null, strandedAt: null },
+  ],
+  [
+    'Has connected to only one member so far',
+    'It lost n1 at',
+    { ...oneMember, lostAt: at, strandedAt: null },
+  ],
+  ['Connects to only one member', 'did not move to another', { ...oneMember, lostAt: at, strandedAt: at }],
   [
     'Its watch did not come back after the failover',
     'Its watch of /app/mode on n1',

@@ -12,12 +12,13 @@ const keys = v.object({
 export type FindingKeys = v.InferOutput<typeof keys>;
 
 const evidence = v.variant('kind', [
-  /** `strandedAt`: when that member went down under it, if it then did not move to another. */
+  /** `lostAt`: when it first lost that member. `strandedAt`: the same for a loss after which it had time to move to another. */
   v.object({
     kind: v.literal('one-member'),
     member: v.string(),
     members: count,
     since: at,
+    lostAt: v.nullable(at),
     strandedAt: v.nullable(at),
   }),
   /** `revision`: the last one that the watch is known to have reached. */

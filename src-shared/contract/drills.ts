@@ -167,6 +167,8 @@ export const drills = {
   output: live(v.object({}), programOutput),
   /** Tells the drill that the program of a client has ended. */
   programEnded: procedure.input(v.object({ status: exitStatus })).output(v.void()),
+  /** Ends the drill of a program at once, with the verdict `interrupted`. */
+  interrupt: procedure.input(v.object({})).output(v.void()),
   /** Goes on after that step, if the drill waits there. */
   next: procedure.input(v.object({ after: count })).output(v.void()),
   /** Shows the page before or after the present one, up to `latestPage`. It takes no step and undoes none. */

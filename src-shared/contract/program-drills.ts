@@ -28,6 +28,7 @@ const verdict = v.picklist([
   'not-recovered',
   'harmed',
   'never-connected',
+  'interrupted',
   'unplanned',
   'tls',
   'not-grpc',
@@ -82,8 +83,13 @@ export const programReport = v.object({
   exitStatus: v.nullable(exitStatus),
   ...calls.entries,
   watches: v.object({ lost: count, resumed: count }),
-  /** `pending`: not renewed since their connection broke, but not yet run out. */
+  /** `pending`: not renewed since their connection broke, but neither run out nor given up for another. */
   leases: v.object({ kept: count, lost: count, pending: count }),
   findings: v.array(clientFinding),
 });
 export type ProgramReport = v.InferOutput<typeof programReport>;
+
+/** Whether the drill's faults all missed the members that the program used. */
+export function wasMissed({ verdict: given, faults }: ProgramReport): boolean {
+  return given !== 'interrupted' && faults.length > 0 && faults.every(({ isTouched }) => !isTouched);
+}

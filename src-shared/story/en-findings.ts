@@ -12,6 +12,8 @@ export const findings = {
     title: 'Connects to only one member',
     titleSoFar: 'Has connected to only one member so far',
     seen: 'Since {at}, all its connections have gone to {member}, one of {members} members.',
+    lost: 'It lost {member} at {at}, and has not connected to another member since.',
+    adviceLost: 'Check that its client has the endpoints of all members.',
     stranded: 'It lost {member} at {at}, and did not move to another member while that one was down.',
     advice: 'Give its client the endpoints of all members.',
     adviceSoFar:

@@ -15,6 +15,7 @@ export const program = {
     harmed: 'It kept running, but a fault harmed it. See the findings.',
     'never-connected':
       'It never connected, so there was no fault. It must take its endpoints from ETCD_ENDPOINTS.',
+    interrupted: 'The drill was interrupted.',
     unplanned: 'The drill did not go as planned. See its steps.',
     tls: 'TLS hides its calls. Run the drill without TLS to see them.',
     'not-grpc': 'It made no gRPC call, and Quorate cannot read any other kind.',
@@ -23,7 +24,7 @@ export const program = {
     unsettled: 'A watch or a lease of it was neither back nor lost when the drill stopped waiting.',
   },
   endedUnconnected: 'It ended with status {status}.',
-  untouched: 'No fault hit a member that it was using. Another run may hit one.',
+  untouched: 'No fault hit a member that it was using. A rolling restart hits every member.',
   facts: {
     title: 'Your program',
     value: 'What it met',

@@ -40,12 +40,13 @@ const keysIn = ({ t }: Wording, keys: FindingKeys) => t(`story.findings.keys.${k
 
 function oneMember({ t, inTurn, formatClockMs }: Wording, seen: Of<'one-member'>): FindingWords {
   const evidence = t('story.findings.oneMember.seen', { ...seen, at: formatClockMs(seen.since) });
-  if (seen.strandedAt === null)
-    return {
-      title: t('story.findings.oneMember.titleSoFar'),
-      evidence,
-      advice: t('story.findings.oneMember.adviceSoFar', seen),
-    };
+  if (seen.strandedAt === null) {
+    const title = t('story.findings.oneMember.titleSoFar');
+    if (seen.lostAt === null)
+      return { title, evidence, advice: t('story.findings.oneMember.adviceSoFar', seen) };
+    const lost = t('story.findings.oneMember.lost', { ...seen, at: formatClockMs(seen.lostAt) });
+    return { title, evidence: inTurn([evidence, lost]), advice: t('story.findings.oneMember.adviceLost') };
+  }
   return {
     title: t('story.findings.oneMember.title'),
     evidence: inTurn([

@@ -1,5 +1,5 @@
 import { type ClientFinding, failsDrill } from '../contract/client-findings';
-import { outcomeOf, type ProgramReport } from '../contract/program-drills';
+import { outcomeOf, type ProgramReport, wasMissed } from '../contract/program-drills';
 import { grpcStatusName } from '../etcd/grpc-status';
 import { findingIn } from './finding-sentences';
 import type { Wording } from './sentences';
@@ -20,8 +20,7 @@ export interface ProgramWords {
 /** The report of a drill of the user's program in words, for the window and for files. */
 export function programReportIn(wording: Wording, report: ProgramReport): ProgramWords {
   const { t, inTurn } = wording;
-  const { verdict, exitStatus: status, faults, skipped } = report;
-  const isUntouched = faults.length > 0 && faults.every(({ isTouched }) => !isTouched);
+  const { verdict, exitStatus: status, skipped } = report;
   return {
     outcome: t(`story.program.outcome.${outcomeOf(verdict)}`),
     reason: inTurn([
@@ -29,7 +28,7 @@ export function programReportIn(wording: Wording, report: ProgramReport): Progra
       ...(verdict === 'never-connected' && status !== null
         ? [t('story.program.endedUnconnected', { status })]
         : []),
-      ...(isUntouched ? [t('story.program.untouched')] : []),
+      ...(wasMissed(report) ? [t('story.program.untouched')] : []),
     ]),
     findings: report.findings.map((finding) => findingOf(wording, finding)),
     tables: [factsOf, faultsOf, failuresOf, methodsOf]

@@ -14,6 +14,8 @@ export const findings = {
     title: '只连接一个成员',
     titleSoFar: '目前只连接过一个成员',
     seen: '集群有 {members} 个成员，但自 {at} 起，它的所有连接都指向 {member}。',
+    lost: '它于 {at} 失去 {member}，此后没有连接过其他成员。',
+    adviceLost: '请检查它的客户端是否配置了所有成员的端点。',
     stranded: '它于 {at} 失去 {member}，在该成员宕机期间也没有切换到其他成员。',
     advice: '请为它的客户端配置所有成员的端点。',
     adviceSoFar: '有些客户端知道所有端点，但每次只用一个。请杀死 {member}，看它是否会切换。',

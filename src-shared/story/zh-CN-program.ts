@@ -14,6 +14,7 @@ export const program = {
     'not-recovered': '直到演练停止等待，程序仍未恢复。',
     harmed: '程序持续运行，但故障对它造成了损害。请查看下方的发现。',
     'never-connected': '程序从未连接，因此没有注入故障。程序必须从 ETCD_ENDPOINTS 读取端点。',
+    interrupted: '演练被中断。',
     unplanned: '演练未按计划进行。请查看各个步骤。',
     tls: 'TLS 隐藏了程序的调用。如需查看，请在不使用 TLS 的情况下运行演练。',
     'not-grpc': '程序没有发起 gRPC 调用，而 Quorate 无法解析其他类型的调用。',
@@ -22,7 +23,7 @@ export const program = {
     unsettled: '演练停止等待时，程序的某个 Watch 或租约既未恢复，也未确认丢失。',
   },
   endedUnconnected: '程序的退出码为 {status}。',
-  untouched: '故障没有影响程序正在使用的成员。再次运行时可能会影响到。',
+  untouched: '故障没有影响程序正在使用的成员。滚动重启会影响每个成员。',
   facts: {
     title: '你的程序',
     value: '遇到的情况',

@@ -84,6 +84,17 @@ describe('a drill of a program', { timeout: 240_000 }, () => {
     },
   );
 
+  it('says last that no fault hit the program', async () => {
+    write(
+      'miss.yaml',
+      'title: Miss\nabout: Only n2 restarts.\nsteps:\n  - title: Restart n2\n    say: It misses.\n    seconds: 1\n    do:\n      - restart: n2\n',
+    );
+    const command = `export ETCDCTL_ENDPOINTS=\${ETCD_ENDPOINTS%%,*}; ${ETCDCTL_WRITER}`;
+    const { stderr } = await quorateRun(home, ['--drill', 'miss.yaml', '--stop', '--', 'sh', '-c', command])
+      .ended;
+    expect(stderr.trimEnd().split('\n').at(-1)).toMatch(/^No fault hit .* --drill rolling-restart/);
+  });
+
   it('waits for a program that outlasts it, and exits with its status', async () => {
     const command = 'until [ -e finish ]; do etcdctl put beat 1; sleep 0.1; done; exit 7';
     const { said, ended } = quorateRun(home, ['--drill', 'kill-follower', '--', 'sh', '-c', command]);
@@ -108,7 +119,7 @@ describe('a drill of a program', { timeout: 240_000 }, () => {
     child.kill('SIGTERM');
     expect(await ended).toMatchObject({
       code: 143,
-      stderr: expect.stringContaining('It ended before the drill did') as string,
+      stderr: expect.stringContaining('The drill was interrupted.') as string,
     });
   });
 });

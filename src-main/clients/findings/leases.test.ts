@@ -46,6 +46,15 @@ describe('a lease', () => {
     expect(scene.findings.recovery().undecided).toBe(0);
   });
 
+  it('that the client gave up for a new one counts as lost before it runs out', async () => {
+    const scene = await renewing({ ttl: 60 });
+    loseConnection(scene);
+    scene.report({ leases: [scene.lease('c2', { lease: 'def', firstRenewedAt: scene.now })] });
+    expect(scene.findings.recovery().leases).toEqual({ kept: 1, lost: 0, pending: 1 });
+    await scene.pass(2);
+    expect(scene.findings.recovery().leases).toEqual({ kept: 1, lost: 1, pending: 0 });
+  });
+
   it('is no finding when its process has ended, or while the cluster has no leader', async () => {
     const [ended, leaderless] = [await renewing(), await renewing()];
     ended.ended.add(1);

@@ -2,7 +2,7 @@ import type { SeenConnection, SeenLease } from '../../local/relay/traffic/report
 import type { Outages } from './outages';
 import { isoAt, type Suspicion } from './suspicion';
 
-/** `lost`: a failure cost it. `pending`: it has not been renewed since a failure, and has not run out. `kept`: the rest. */
+/** `lost`: a failure cost it. `pending`: it has not been renewed since a failure, but may still be. `kept`: the rest. */
 export type LeaseCounts = Record<'kept' | 'lost' | 'pending', number>;
 
 /** What a report tells of leases, by any process. */
@@ -23,6 +23,9 @@ interface Held {
   readonly isGone: boolean;
   readonly end: SeenConnection['end'];
 }
+
+const nextRenewalBy = ({ ttl, renewedAt, everyMs }: Held) =>
+  renewedAt + (everyMs === null ? ttl * 500 : everyMs * 1.5);
 
 /** Whether a process goes on renewing its leases. */
 export class Leases {
@@ -108,7 +111,7 @@ export class Leases {
     for (const held of this.#held.values()) {
       if (held.isGone) counts.lost++;
       else if (!this.#hasFailed(held)) counts.kept++;
-      else counts[this.#isLate(held, now) ? 'lost' : 'pending']++;
+      else counts[this.#isLate(held, now) || this.#isReplaced(held, now) ? 'lost' : 'pending']++;
     }
     return counts;
   }
@@ -117,9 +120,15 @@ export class Leases {
     return now >= this.#outages.deadlineAfter(renewedAt, ttl * 1000);
   }
 
+  /** Whether the process has begun to renew another lease, and left out a renewal of this one. */
+  #isReplaced(held: Held, now: number): boolean {
+    return this.#latestNewAt > held.renewedAt && now > nextRenewalBy(held);
+  }
+
   /** Whether a failure came between its last renewal and the time of the next. A later one did not stop the renewals. */
-  #hasFailed({ ttl, renewedAt, everyMs, end }: Held): boolean {
-    const nextAt = renewedAt + (everyMs === null ? ttl * 500 : everyMs * 1.5);
+  #hasFailed(held: Held): boolean {
+    const { renewedAt, end } = held;
+    const nextAt = nextRenewalBy(held);
     if (end && end.by !== 'client' && end.at <= nextAt) return true;
     return this.#outages.hasAny(renewedAt, Math.min(nextAt, end?.at ?? Infinity));
   }

@@ -31,6 +31,25 @@ describe('a client of one member', () => {
     expect(scene.standing('one-member')).toMatchObject(Array(count).fill({ strandedAt: isoAt(end.at) }));
   });
 
+  it.each(['node', 'client'] as const)(
+    'is known to have lost it for a while, if the %s hung up',
+    async (by) => {
+      const scene = new Scene();
+      const connection = scene.connection('c1', 1);
+      scene.report({ connections: [connection] });
+      await scene.pass(11);
+      expect(scene.standing('one-member')).toMatchObject([{ lostAt: null }]);
+      scene.down.add('n1');
+      scene.report({ connections: [{ ...connection, end: { at: scene.now, by } }] });
+      await scene.pass(8);
+      scene.down.clear();
+      scene.report({ connections: [scene.connection('c2', 1)] });
+      expect(scene.standing('one-member')).toMatchObject([
+        { lostAt: expect.any(String) as string, strandedAt: null },
+      ]);
+    },
+  );
+
   it.each([
     ['in a cluster of one', 1, {}],
     ['that connected for a moment', 3, { end: { at: 50, by: 'client' } }],

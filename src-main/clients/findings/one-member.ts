@@ -23,6 +23,8 @@ export class OneMember {
   /** When the member closed a connection that was in use. */
   #lostAt: number | null = null;
   #strandedAt: number | null = null;
+  /** When the member first closed a connection or went down, however briefly. */
+  #firstLostAt: number | null = null;
 
   constructor(outages: Outages) {
     this.#outages = outages;
@@ -35,6 +37,7 @@ export class OneMember {
       this.#ports.add(port);
       this.#since = Math.min(this.#since, openedAt);
       this.#until = Math.max(this.#until, end?.at ?? openedAt);
+      if (end?.by === 'node') this.#firstLostAt ??= end.at;
       if (end?.by === 'node' && (hasLostWatch || this.#busyAt.length >= BUSY.reports)) this.#lostAt = end.at;
     }
     if (connections.every(({ end }) => end !== null)) return;
@@ -46,11 +49,13 @@ export class OneMember {
     const [port = 0] = this.#ports;
     const member = members.get(port);
     if (this.#ports.size > 1 || members.size < 2 || member === undefined) return [];
+    if (!isConnected && downPorts.has(port)) this.#firstLostAt ??= now;
     if (this.#lostAt !== null && downPorts.has(port) && now >= this.#outages.deadlineAfter(this.#lostAt))
       this.#strandedAt = this.#lostAt;
     const strandedAt = this.#strandedAt === null ? null : isoAt(this.#strandedAt);
     if (strandedAt === null && (isConnected ? now : this.#until) - this.#since < MIN_CONNECTED_MS) return [];
-    const evidence = { member, members: members.size, since: isoAt(this.#since), strandedAt };
+    const lostAt = this.#firstLostAt === null ? null : isoAt(this.#firstLostAt);
+    const evidence = { member, members: members.size, since: isoAt(this.#since), lostAt, strandedAt };
     return [{ id: member, state: 'due', evidence: { kind: 'one-member', ...evidence } }];
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { SeenCall, SeenConnection, SeenWatch, TrafficReport } from '../../local/relay/traffic/report';
 import { type Fault, ProgramTraffic } from './program-traffic';
-import { verdictOn } from './verdict';
+import { mayChange, verdictOn } from './verdict';
 
 /** A connection has the name of its member, and member nN has port N. */
 const connection = (id: string, more: Partial<SeenConnection> = {}): SeenConnection => ({
@@ -129,7 +129,14 @@ it('counts failures by kind, and keeps a bounded number of messages', () => {
 
 describe('the verdict', () => {
   const faults = [kill('n1', 10_050)];
-  const evidence = { hasEnded: false, isAsPlanned: true, stepsEndedAt: 15_000, findings: [], unsettled: 0 };
+  const evidence = {
+    hasEnded: false,
+    isInterrupted: false,
+    isAsPlanned: true,
+    stepsEndedAt: 15_000,
+    findings: [],
+    unsettled: 0,
+  };
   const recovered = after(faults, { calls: [...steady, call(16_000)] });
   const watch: SeenWatch = {
     id: 'w',
@@ -186,11 +193,18 @@ describe('the verdict', () => {
     ],
     ['unsettled', 'a watch that is not back yet', { traffic: recovered, unsettled: 1 }],
     ['ended-early', 'a program that recovered but ended', { traffic: recovered, hasEnded: true }],
+    ['interrupted', 'Ctrl+C after it recovered', { traffic: recovered, isInterrupted: true }],
+    ['interrupted', 'Ctrl+C that ended it', { traffic: recovered, isInterrupted: true, hasEnded: true }],
     ['unplanned', 'a step that went wrong', { traffic: recovered, isAsPlanned: false }],
     ['never-connected', 'no connection', { traffic: new ProgramTraffic([], String), hasEnded: true }],
     ['tls', 'calls under TLS', { traffic: only('tls') }],
     ['not-grpc', 'calls over HTTP', { traffic: only('http') }],
   ])('is %s for %s', (verdict, _, seen) => {
     expect(verdictOn({ ...evidence, ...seen })).toBe(verdict);
+  });
+
+  it('waits after the first harm, until every watch and lease is settled', () => {
+    expect([mayChange('harmed', 1), mayChange('harmed', 0)]).toEqual([true, false]);
+    expect(mayChange('interrupted', 1)).toBe(false);
   });
 });

@@ -5,6 +5,7 @@ import type { ProgramTraffic } from './program-traffic';
 interface Evidence {
   readonly traffic: Pick<ProgramTraffic, 'hasConnected' | 'protocols' | 'isWaiting' | 'worksAfter'>;
   readonly hasEnded: boolean;
+  readonly isInterrupted: boolean;
   readonly isAsPlanned: boolean;
   /** Milliseconds since 1970. */
   readonly stepsEndedAt: number;
@@ -15,7 +16,8 @@ interface Evidence {
 
 /** What the evidence shows so far. */
 export function verdictOn(evidence: Evidence): ProgramVerdict {
-  const { traffic, hasEnded, isAsPlanned, stepsEndedAt, findings, unsettled } = evidence;
+  const { traffic, hasEnded, isInterrupted, isAsPlanned, stepsEndedAt, findings, unsettled } = evidence;
+  if (isInterrupted) return 'interrupted';
   if (!traffic.hasConnected) return 'never-connected';
   if (hasEnded) return 'ended-early';
   if (!isAsPlanned) return 'unplanned';
@@ -26,7 +28,8 @@ export function verdictOn(evidence: Evidence): ProgramVerdict {
   return traffic.worksAfter(stepsEndedAt) ? 'survived' : 'no-evidence';
 }
 
-/** Whether it is worth waiting for a better one. */
-export function mayChange(verdict: ProgramVerdict): boolean {
+/** Whether it is worth waiting for a better verdict, or for the rest of the harm. */
+export function mayChange(verdict: ProgramVerdict, unsettled: number): boolean {
+  if (verdict === 'harmed') return unsettled > 0;
   return ['not-recovered', 'unsettled', 'no-evidence'].includes(verdict);
 }

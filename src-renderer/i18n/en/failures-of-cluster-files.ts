@@ -18,6 +18,6 @@ export default {
   },
   CLUSTER_HAS_CHECKPOINTS: {
     what: 'Rebuilding “{name}” would delete its checkpoints: {checkpoints}.',
-    next: 'Nothing was changed. Delete them first, or the whole cluster with “quorate down --delete”.',
+    next: 'Nothing was changed. Delete each with “quorate checkpoint --delete NAME”, or the whole cluster with “quorate down --delete”.',
   },
 };

@@ -20,6 +20,6 @@ export default {
   },
   CLUSTER_HAS_CHECKPOINTS: {
     what: '重建“{name}”会删除它的检查点：{checkpoints}。',
-    next: '未做任何更改。请先删除这些检查点，或用“quorate down --delete”删除整个集群。',
+    next: '未做任何更改。请先用“quorate checkpoint --delete NAME”逐个删除，或用“quorate down --delete”删除整个集群。',
   },
 } satisfies Translation<typeof en>;

@@ -90,7 +90,12 @@ it(
     expect(await quorate('up')).toMatchObject(refusal('was interrupted'));
     expect(await quorate('up', '--reset')).toMatchObject({ code: 0 });
     await quorate('checkpoint', 'seeded');
-    expect(await quorate('up', '--reset')).toMatchObject(refusal('checkpoints: seeded'));
+    await quorate('reset', 'seeded');
+    const refused = await quorate('up', '--reset');
+    expect(refused).toMatchObject(refusal('checkpoints: seeded.'));
+    expect(refused).toMatchObject(refusal('quorate checkpoint --delete'));
+    await quorate('checkpoint', '--delete', 'seeded');
+    expect(await quorate('up', '--reset')).toMatchObject({ code: 0 });
   },
 );
 

@@ -77,6 +77,7 @@ it('the script runs a secured cluster until it is interrupted', LIMIT, async () 
   const folder = await savedIn((await exportSnippet(cluster, 'script')).files);
   const script = await startScript(folder);
   await script.says(/The cluster runs at/);
+  expect(script.output()).not.toContain('"level"');
   await expectServing(cluster, join(folder, 'etcd-my-demo/tls'));
   script.interrupt();
   expect(await script.ended).toBe(130);
