@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { visibleText } from '@shared/visible-text';
 import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { t } from '../../i18n/text';
 import { engine } from '../../rpc/engine';
@@ -12,7 +11,9 @@ const { state } = useLiveOf(
   (_, signal) => engine.drills.output({}, { signal }),
   { paced: true },
 );
-const text = computed(() => visibleText(state.value?.text ?? ''));
+const text = computed(() => state.value?.text ?? '');
+// A template cuts a text that is slow to draw, which would hide the end of a long output.
+const lines = computed(() => text.value.split(/(?<=\n)/));
 const box = useTemplateRef<HTMLElement>('box');
 watch(text, async () => {
   const element = box.value;
@@ -27,7 +28,9 @@ watch(text, async () => {
     <h3 class="border-b border-line px-3 py-2 font-mono text-sm wrap-anywhere">$ {{ command }}</h3>
     <p v-if="state?.isCut" class="px-3 pt-2 text-sm text-ink-muted">{{ t('program.isCut') }}</p>
     <div ref="box" class="max-h-64 overflow-y-auto px-3 py-2 text-sm" tabindex="0">
-      <pre v-if="text" class="font-mono wrap-anywhere whitespace-pre-wrap" v-text="text" />
+      <div v-if="text" class="font-mono wrap-anywhere whitespace-pre-wrap">
+        <span v-for="(line, index) in lines" :key="index">{{ line }}</span>
+      </div>
       <p v-else class="text-ink-muted">{{ t('program.noOutput') }}</p>
     </div>
   </section>
