@@ -8,14 +8,7 @@ import { makeArea } from '../new-area.mjs';
 
 const run = promisify(execFile);
 /** What the compilers need of the project. */
-const SOURCES = [
-  'src-shared',
-  'src-main',
-  'src-renderer',
-  'package.json',
-  'electron.vite.config.ts',
-  'visible-templates.ts',
-];
+const SOURCES = ['src-shared', 'src-main', 'src-renderer', 'package.json', 'visible-templates.ts'];
 const CONFIGS = ['base', 'shared', 'main', 'renderer'].map((name) => `tsconfig.${name}.json`);
 /** Two compilers on a busy machine. Milliseconds. */
 const COMPILED_WITHIN_MS = 600_000;

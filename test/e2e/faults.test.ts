@@ -180,7 +180,7 @@ describe('the links of a cluster', () => {
   });
 
   it(
-    'are whole again when the app was killed in the middle of a fault and starts again',
+    'stay cut when the app is killed and starts again, until they are healed',
     { tags: ['long'] },
     async () => {
       const { leader } = await view.untilLed(5);
@@ -190,6 +190,8 @@ describe('the links of a cluster', () => {
       await app.kill();
       app = await launch(home);
       view = new ClusterView(app.page);
+      await faults().getByText(`${leader} is cut off`).waitFor();
+      await new Keyboard(app.page).command('Heal all links');
       await view.untilLed(5);
       await faults().waitFor({ state: 'detached' });
     },
