@@ -229,7 +229,7 @@ it('a small value that inflates to many megabytes waits for a click, in the log 
   await expect.poll(() => diff.innerText()).toMatch(/first\s+second/);
   await keys.open();
   await keys.show('packed');
-  await page.getByText('these bytes need more than 4').waitFor();
+  await page.getByText('these bytes need more than 3.8 MiB').waitFor();
   await show();
   await keys.value.getByText('second').waitFor();
 });
