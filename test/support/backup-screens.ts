@@ -3,7 +3,13 @@ import { ClusterView } from './views/cluster-view';
 
 /** A backup and a schedule of the local cluster that is shown, which must run. Ends on its Storage tab. */
 export const backupScreens: readonly Screen[] = [
-  { name: 'back-up', show: ({ page }) => new ClusterView(page).choose('Back up…') },
+  {
+    name: 'back-up',
+    show: async ({ page }) => {
+      await page.keyboard.press('Escape');
+      await new ClusterView(page).choose('Back up…');
+    },
+  },
   {
     name: 'backed-up',
     show: async ({ page }) => {

@@ -6,6 +6,7 @@ export const snippetScreens: readonly Screen[] = [
   {
     name: 'connect-program',
     show: async ({ page }) => {
+      await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Connect', exact: true }).click();
       await page.getByRole('radio', { name: 'Go' }).click();
       await seen(page, 'package main');
@@ -14,6 +15,7 @@ export const snippetScreens: readonly Screen[] = [
   {
     name: 'export-cluster',
     show: async ({ page }) => {
+      await page.keyboard.press('Escape');
       await new ClusterView(page).choose('Export as…');
       await seen(page, 'services:');
     },
