@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type App, launch } from '../support/app/app';
+import { downloadTo } from '../support/app/downloads';
 import { TestHome } from '../support/app/home';
 import { hasFocus, Keyboard } from '../support/app/keyboard';
 import { startTlsCluster, type TlsCluster } from '../support/etcd/secured';
@@ -79,9 +80,11 @@ it('a connection of etcd-workbench works with its certificates and its SSH key, 
 
 it('an export holds no secret, and a connection from one asks for its password', async () => {
   await new Keyboard(app.page).command('Export connections…');
-  const download = app.page.waitForEvent('download');
+  const file = join(home.folder, 'exported.json');
+  await downloadTo(app, file);
   await app.page.getByRole('button', { name: 'Export 1 connection' }).click();
-  const text = await readFile(await (await download).path(), 'utf8');
+  await expect.poll(() => readFile(file, 'utf8')).toContain('staging');
+  const text = await readFile(file, 'utf8');
   expect(text).not.toContain('PRIVATE KEY');
 
   const exported = JSON.parse(text) as { connections: object[] };
