@@ -16,6 +16,8 @@ const testFile = (folder: string) => (name: string) => `${folder}/${name}{,.long
 const BROWSER_ONLY = [
   ...['accessible', 'bad-input', 'long-lines', 'small-window', 'auth-switched-on', 'grpc-proxy'],
   ...['serve-session', 'impostor', 'lost-engine', 'drills/audience'],
+  // It freezes the host's process, through which Electron's page is driven.
+  'sending',
 ].map(testFile('test/e2e'));
 
 /** Window tests of what Electron does in its own way. CI repeats them in Electron; the long run repeats all. */
