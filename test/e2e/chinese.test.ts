@@ -33,7 +33,8 @@ it('each area has no English and no clipped text in Chinese', async () => {
     'Clients',
   ]) {
     await openArea(app.page, area);
-    if (area === 'Drills') await app.page.getByRole('heading', { name: 'Kill the leader' }).waitFor();
+    if (area === 'Drills')
+      await app.page.getByRole('heading', { name: 'Kill the leader', level: 2 }).waitFor();
     expect.soft(await flawsInChinese(app.page), area).toEqual([]);
   }
 });
