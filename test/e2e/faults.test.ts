@@ -187,6 +187,10 @@ describe('the links of a cluster', () => {
       await view.card(leader).click({ button: 'right' });
       await app.page.getByRole('menuitem', { name: 'Cut off' }).click();
       await faults().getByText(`${leader} is cut off`).waitFor();
+      // The window shows a fault before it is saved and applied.
+      await view.untilRing('another node leads', (ring) =>
+        named(ring, 'leader').some((name) => name !== leader),
+      );
       await app.kill();
       app = await launch(home);
       view = new ClusterView(app.page);
