@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
-import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
+import { exitStatusOf } from '../../src-main/base/programs/exit-status';
 import { FOLDER_TAKEN } from '../../src-main/base/host/exit-codes';
 import type { Invocation } from '../frame/action';
 import { CommandError, COULD_NOT_RUN, FINE } from '../frame/exit';
@@ -39,7 +39,7 @@ export async function runWindow(
       hear(message);
       resolve(NOT_STARTED);
     });
-    app.once('close', (exit, by) => resolve(exit ?? 128 + (by ? constants.signals[by] : 0)));
+    app.once('close', (exit, by) => resolve(exitStatusOf(exit, by)));
   });
   if (code === 0) return { code: FINE };
   const last = said.findLast((line) => line !== '' && !CHROMIUM_LOG.test(line)) ?? said.at(-1) ?? '';

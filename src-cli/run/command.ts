@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
-import { constants } from 'node:os';
 import { isatty } from 'node:tty';
 import spawn from 'cross-spawn';
+import { exitStatusOf } from '../../src-main/base/programs/exit-status';
 import { errorText, systemErrorCode } from '../../src-main/base/failure';
 import { unmarkedDescendants } from '../../src-main/base/programs/marked-processes';
 import type { ThrowawayHost } from '../../src-main/control/throwaway-host';
@@ -20,7 +20,7 @@ interface Around {
   readonly output: Output;
 }
 
-const [NOT_EXECUTABLE, NOT_FOUND, SIGNALLED] = [126, 127, 128];
+const [NOT_EXECUTABLE, NOT_FOUND] = [126, 127];
 /** How long a command may take to end after a signal. `docker stop` and GitHub Actions kill this process after 10 s. Milliseconds. */
 const GRACE_MS = 5000;
 
@@ -46,9 +46,7 @@ export function startCommand(
   host.setProcesses(own);
   const ended = new Promise<number>((resolve) => {
     child.on('error', (error) => resolve(notStarted(error)));
-    child.once('exit', (code, signal) =>
-      resolve(signal ? SIGNALLED + constants.signals[signal] : (code ?? 0)),
-    );
+    child.once('exit', (code, signal) => resolve(exitStatusOf(code, signal)));
   }).finally(() => host.setProcesses(unmarked));
   const end = (signal: NodeJS.Signals) => {
     if (child.exitCode !== null || child.signalCode !== null) return;

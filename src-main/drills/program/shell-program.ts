@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
-import { constants } from 'node:os';
 import { stripVTControlCharacters } from 'node:util';
 import type { ProgramOutput } from '@shared/contract/program-drills';
+import { exitStatusOf } from '../../base/programs/exit-status';
 import type { Disposable } from '../../base/lifecycle';
 import { type LiveValue, waitAtMost } from '../../base/live';
 import { killMarked } from '../../base/programs/marked-processes';
@@ -54,7 +54,7 @@ export class ShellProgram implements Disposable {
     this.#dataFolder = dataFolder;
     this.#closed = new Promise((resolve) => child.once('close', resolve)).then(() => (this.#isClosed = true));
     this.ended = new Promise((resolve) => {
-      child.once('exit', (code, signal) => resolve(code ?? 128 + (signal ? constants.signals[signal] : 0)));
+      child.once('exit', (code, signal) => resolve(exitStatusOf(code, signal)));
       child.on('error', (error) => {
         print(error.message);
         resolve(NOT_RUN);
